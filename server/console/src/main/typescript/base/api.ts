@@ -3733,6 +3733,6 @@ export interface WriteResult {
     schema?: string[];
     /** For a revert to an earlier state and its dry run, what changes in the checks and stored queries */
     queries?: string[];
-    /** For a load or an import, that the branch is now too large to query, and what to do */
+    /** For a load or an import, that the branch is now too large to query or may have duplicates, and what to do */
     warnings?: string[];
 }

@@ -3,6 +3,7 @@ package dev.hedgerow.api;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The result of a write: its commit and the changed rows.
@@ -18,8 +19,8 @@ import java.util.Optional;
  *     indexes and constraints
  * @param queries for a revert to an earlier state and its dry run, what changes in the checks and
  *     stored queries
- * @param warnings for a load or an import, that the branch is now too large to query, and what to
- *     do
+ * @param warnings for a load or an import, that the branch is now too large to query or may have
+ *     duplicates, and what to do
  */
 public record WriteResult(
         String graph,
@@ -113,7 +114,10 @@ public record WriteResult(
                 read,
                 schema,
                 queries,
-                warning.map(List::of));
+                warning.map(text ->
+                                Stream.concat(warnings.orElse(List.of()).stream(), Stream.of(text))
+                                        .toList())
+                        .or(() -> warnings));
     }
 
     public WriteResult withRead(long rows) {

@@ -141,6 +141,9 @@ public record LoadRequest(
 
         /** Tells that the load is committed, and that the engine reads its rows for queries. */
         default void buildsColumns() {}
+
+        /** Receives a warning for the result. A load that is tried again repeats it. */
+        default void warn(String warning) {}
     }
 
     /** How a load treats rows without an explicit operation. */

@@ -7,6 +7,7 @@ import dev.hedgerow.kernel.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /**
  * Tells a client how far a load is, a few times a second: first the rows that are read, of a total
@@ -20,6 +21,7 @@ public final class LoadEvents implements LoadRequest.Progress {
     private final long bytesTotal;
     private long sentNanos;
     private long rowsRead;
+    private Optional<String> warning = Optional.empty();
 
     public LoadEvents(Progress client, List<RowSource> sources, Clock clock) {
         this.client = client;
@@ -66,6 +68,15 @@ public final class LoadEvents implements LoadRequest.Progress {
     @Override
     public void buildsColumns() {
         client.report(rowsRead, 0, "rows committed", "building their columns");
+    }
+
+    @Override
+    public void warn(String text) {
+        warning = Optional.of(text);
+    }
+
+    public Optional<String> warning() {
+        return warning;
     }
 
     private static String megabytes(long bytes) {

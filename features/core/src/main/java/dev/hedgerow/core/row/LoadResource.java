@@ -167,7 +167,7 @@ public final class LoadResource {
         boolean preview = inputs.field("dryRun").map(LoadResource::bool).orElse(request.dryRun());
         WriteResult result =
                 preview ? preview(principal, graph, load) : load(principal, graph, load);
-        return result.withRead(events.rowsRead());
+        return result.withRead(events.rowsRead()).withWarning(events.warning());
     }
 
     private List<RowSource> zoned(
@@ -337,6 +337,11 @@ public final class LoadResource {
         @Override
         public void buildsColumns() {
             caller.buildsColumns();
+        }
+
+        @Override
+        public void warn(String warning) {
+            caller.warn(warning);
         }
     }
 

@@ -174,6 +174,13 @@ final class LoadInput implements AutoCloseable {
         }
         JoinedRows rows = newJoin(loaded, branch, violations);
         loaded.held().sort();
+        new StoredNodes(rows)
+                .keylessLabel()
+                .ifPresent(label ->
+                        request.progress()
+                                .warn(
+                                        "%1$s already has nodes, and its rows have no key, so each becomes a new node. To update nodes instead, add --by %1$s=PROPERTY"
+                                                .formatted(label)));
         try (var ends = new Endpoints(rows.newSorter())) {
             new NodeJoin(rows, ends).run();
             new RelationshipJoin(rows).run(ends);

@@ -234,7 +234,11 @@ final class NodeJoin {
                     end.location(),
                     "cannot find %s, which a relationship refers to in `%s`"
                             .formatted(named(label, end), end.isSource() ? "from" : "to"),
-                    "load the node too, or correct the key and its type");
+                    "load the node too, or correct the key and its type"
+                            + (out.tables.hasDefaultKey(label)
+                                    ? ". If another property identifies the nodes, add --by %s=PROPERTY"
+                                            .formatted(label.name())
+                                    : ""));
         }
     }
 

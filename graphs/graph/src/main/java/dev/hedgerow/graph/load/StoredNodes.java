@@ -1,6 +1,7 @@
 package dev.hedgerow.graph.load;
 
 import dev.hedgerow.graph.EntityIndex;
+import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.load.TableLoad.Label;
 import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.Ref;
@@ -8,6 +9,7 @@ import dev.hedgerow.graph.storage.SortedLookup;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.schema.Constraint;
 import dev.hedgerow.schema.NodeType;
+import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.store.ExternalSorter;
 import dev.hedgerow.store.Reader.Entry;
 import dev.hedgerow.store.Tuple;
@@ -17,6 +19,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -60,6 +63,31 @@ final class StoredNodes {
                         .ifPresent(_ -> constraints.putIfAbsent(label.name(), unique.number()));
             }
         }
+    }
+
+    /** A label that has nodes, and whose rows cannot be merged with them for lack of a key. */
+    Optional<String> keylessLabel() {
+        List<String> keyless =
+                labels.stream().filter(label -> label.key().isEmpty()).map(Label::name).toList();
+        if (keyless.isEmpty() || out.mode == LoadRequest.Mode.INSERT || out.branch.isEmpty(type)) {
+            return Optional.empty();
+        }
+        try (EntityIndex index = SelectedRows.index(out.context, out.branch, type).orElse(null)) {
+            if (index != null) {
+                return keyless.stream()
+                        .filter(name -> index.count(true, Set.of(name)) > 0)
+                        .findFirst();
+            }
+        }
+        for (Entry entry : out.branch.scan(space -> space.rows(type))) {
+            ResourceAccount.current().checkpoint();
+            for (String name : OpenRow.of(out.nodes.decode(entry.value())).labels()) {
+                if (keyless.contains(name)) {
+                    return Optional.of(name);
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     /** Passes stored rows in the order of their ids. */

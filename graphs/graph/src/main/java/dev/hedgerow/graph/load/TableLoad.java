@@ -111,6 +111,13 @@ final class TableLoad implements AutoCloseable {
         hasUnread = true;
     }
 
+    /** Whether a label has its key only because nothing names another. */
+    boolean hasDefaultKey(Label label) {
+        return label.key().equals(Optional.of(DEFAULT_KEY))
+                && !tables.keys().containsKey(label.name())
+                && !importedNodeKeys.containsKey(label.name());
+    }
+
     boolean hasUnread() {
         return hasUnread;
     }

@@ -5840,4 +5840,4 @@ components:
         read: {type: integer, description: "For a load, the number of rows read, also rows without a change"}
         schema: {type: array, items: {type: string}, description: "For a merge, a revert and its dry run, what changes in the schema, including indexes and constraints"}
         queries: {type: array, items: {type: string}, description: "For a revert to an earlier state and its dry run, what changes in the checks and stored queries"}
-        warnings: {type: array, items: {type: string}, description: "For a load or an import, that the branch is now too large to query, and what to do"}
+        warnings: {type: array, items: {type: string}, description: "For a load or an import, that the branch is now too large to query or may have duplicates, and what to do"}

@@ -267,4 +267,14 @@ final class OpenTableTest {
                     .isNotEqualTo("[[0]]");
         }
     }
+
+    @Test
+    void loadWithoutTheEarlierKeyNamesTheOption() {
+        assertThat(ok(load("node=V=email\na@x\n")).json().has("warnings")).isFalse();
+        assertThat(ok(load("node=U=email\na@x\n")).json().has("warnings")).isFalse();
+
+        assertThat(load("edge=U:R:U=from,to\na@x,a@x\n").body()).contains("--by U=PROPERTY");
+        assertThat(ok(load("node=U=email\na@x\n")).json().path("warnings").toString())
+                .contains("--by U=PROPERTY");
+    }
 }
