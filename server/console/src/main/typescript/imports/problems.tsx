@@ -22,7 +22,9 @@ function described({ kind, column, type, rows, created, examples }: RowProblem):
         case "CREATED_NODE":
             return [
                 `${plural(rows, "row")} with a ${column} that no ${type} has, ${some}`,
-                `The import creates ${plural(created, `${type} node`)} with only a key.`,
+                created === 0
+                    ? "The graph keeps the nodes that it has for them."
+                    : `The import creates ${plural(created, `${type} node`)} with only a key.`,
                 { text: "Leave these relationships out", choice: { missing: "SKIP" } },
             ];
         case "NO_NODE":

@@ -48,6 +48,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.Supplier;
@@ -168,6 +169,19 @@ final class DatasetMapper implements TargetGraph {
                                 action.accept(row, isOwned);
                             }
                         });
+    }
+
+    @Override
+    public boolean hasImported(EdgeType type) {
+        var found = new AtomicBoolean();
+        if (isOpen) {
+            graph.orElseThrow()
+                    .eachTableRow(
+                            before.name(), Set.of(Dataset.nameOf(type)), (_, _) -> found.set(true));
+        } else {
+            read(Set.of(type.name()), (_, isOwned) -> found.compareAndSet(false, isOwned));
+        }
+        return found.get();
     }
 
     @Override
@@ -357,7 +371,7 @@ final class DatasetMapper implements TargetGraph {
                     .filter(loss ->
                             choices.repeated().isEmpty()
                                     || loss.kind() != RowProblem.Kind.REPEATED_KEY)
-                    .map(this::violation)
+                    .map(loss -> violation(loss, proposal.referenceAdvice(loss)))
                     .forEach(refusals::add);
         }
         if (!isOpen) {
@@ -624,7 +638,7 @@ final class DatasetMapper implements TargetGraph {
         }
     }
 
-    private Violation violation(RowProblem loss) {
+    private Violation violation(RowProblem loss, Optional<String> reference) {
         String rows = loss.rows() == 1 ? "1 row" : "%,d rows".formatted(loss.rows());
         String examples = String.join(", ", loss.examples());
         return switch (loss.kind()) {
@@ -645,12 +659,22 @@ final class DatasetMapper implements TargetGraph {
             case NO_KEY ->
                     new Violation(
                             loss.table(),
-                            "%s whose %s does not fit the key's type %s, such as %s"
-                                    .formatted(rows, loss.column(), loss.type(), examples),
-                            "correct these values"
+                            "%s whose %s does not fit the %s type %s, such as %s"
+                                    .formatted(
+                                            rows,
+                                            loss.column(),
+                                            reference.isPresent() ? "referenced" : "key's",
+                                            loss.type(),
+                                            examples),
+                            reference.map(advice -> advice + ". Otherwise ").orElse("")
+                                    + "correct these values"
                                     + (isOpen
                                             ? ""
-                                            : ", or make the key a String with 'hedgerow schema apply'"));
+                                            : ", or make %s a String with 'hedgerow schema apply'"
+                                                    .formatted(
+                                                            reference.isPresent()
+                                                                    ? "that property"
+                                                                    : "the key")));
             default -> throw new IllegalStateException("Not a loss: " + loss.kind());
         };
     }

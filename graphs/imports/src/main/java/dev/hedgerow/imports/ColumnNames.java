@@ -47,9 +47,11 @@ final class ColumnNames {
      * than the key, and {@code cast, split at ;} if its strings are lists.
      */
     static String reference(ColumnProfile column, Optional<String> by) {
-        return column.name()
-                + by.map(BY::concat).orElse("")
-                + column.shapes().separator().map(SPLIT::concat).orElse("");
+        return reference(column.name(), by, column.shapes().separator());
+    }
+
+    static String reference(String column, Optional<String> by, Optional<String> separator) {
+        return column + by.map(BY::concat).orElse("") + separator.map(SPLIT::concat).orElse("");
     }
 
     /** A {@link #reference} that finds the same nodes after they have got another key. */

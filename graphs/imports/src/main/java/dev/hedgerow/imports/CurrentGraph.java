@@ -4,7 +4,6 @@ import dev.hedgerow.files.Row;
 import dev.hedgerow.imports.column.Cells;
 import dev.hedgerow.imports.column.ColumnProfile;
 import dev.hedgerow.imports.column.CompositeKey;
-import dev.hedgerow.imports.column.LongSet;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.Schema;
@@ -37,17 +36,15 @@ final class CurrentGraph {
      *
      * @param synced the types whose imported nodes count only if the files still have them
      */
-    void addNodes(Map<NodeType, LongSet> keys, Set<NodeType> synced) {
+    void addNodes(Map<NodeType, EndColumn.Targets> keys, Set<NodeType> synced) {
         var byName = new HashMap<String, BiConsumer<Row.NodeRow, Boolean>>();
-        keys.forEach((type, known) -> {
+        keys.forEach((type, nodes) -> {
             boolean isSynced = synced.contains(type);
             byName.put(
                     type.name(),
-                    (node, isOwned) -> {
-                        if (!(isSynced && isOwned)) {
-                            known.add(hash(type, node));
-                        }
-                    });
+                    (node, isOwned) ->
+                            (isSynced && isOwned ? nodes.synced() : nodes.known())
+                                    .add(hash(type, node)));
         });
         rows.read(
                 byName.keySet(),

@@ -10,6 +10,7 @@ import dev.hedgerow.imports.column.LongSet;
 import dev.hedgerow.imports.column.TextMap;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.ValueType;
 import java.util.BitSet;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,14 +37,19 @@ final class EndColumn {
     private RowProblems.@Nullable Entry missing;
     private long rows;
     private long matches;
+    private boolean findsNode;
+
+    /** The first value, while none has found a node. */
+    private @Nullable Object unresolved;
 
     /**
      * The nodes of a type, by the hashes of their keys.
      *
      * @param known those of the files and of the graph
+     * @param synced those of the graph that a sync deletes, unless the files have or name them
      * @param creates whether a reference to another node creates it
      */
-    record Targets(LongSet known, LongSet created, boolean creates) {}
+    record Targets(LongSet known, LongSet synced, LongSet created, boolean creates) {}
 
     EndColumn(TableLayout layout, End end, Targets targets, RowProblems problems) {
         this.layout = layout;
@@ -182,6 +189,46 @@ final class EndColumn {
         return targets.known().contains(hash) || targets.created().contains(hash);
     }
 
+    /** Notes whether any of the cells names a node that exists. */
+    void observe(Supplier<RawVector> cells, RawVector keys) {
+        RawVector all = findsNode ? null : cells.get();
+        for (int row = 0; all != null && row < keys.size() && !findsNode; row++) {
+            findsNode =
+                    !keys.isNull(row)
+                            && (targets.known().contains(Cells.hash(keys, row))
+                                    || targets.synced().contains(Cells.hash(keys, row)));
+            if (unresolved == null && !all.isNull(row) && !Cells.isNullWord(all, row)) {
+                Object cell = Cells.value(all, row);
+                unresolved =
+                        cell.toString().isBlank() || values.isInvalidKey(all.raw(row))
+                                ? null
+                                : cell;
+            }
+        }
+    }
+
+    /** Why a sync must stop: the column has imported relationships, and now finds no node. */
+    Optional<Violation> lostTargets(TargetGraph graph) {
+        if (findsNode
+                || unresolved == null
+                || layout.table().choice().isDeclared()
+                || ColumnNames.hasOnlyValues(end.target())
+                || !graph.hasImported(end.edge())) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                new Violation(
+                        layout.table().name(),
+                        "no value of %s, such as %.100s, matches a %s, so a sync would delete the relationships %s"
+                                .formatted(
+                                        layout.table().inFile(end.column().name()),
+                                        unresolved,
+                                        end.target().name(),
+                                        end.edge().name()),
+                        layout.referenceAdvice(end)
+                                + ". To delete them, remove these values from the file"));
+    }
+
     /** Counts a cell that is no key. */
     void addInvalid(Object cell) {
         rows++;
@@ -212,7 +259,9 @@ final class EndColumn {
         }
         missing.add(() -> Cells.value(keys, row));
         if (targets.creates()) {
-            missing.addCreated(hash);
+            if (!targets.synced().contains(hash)) {
+                missing.addCreated(hash);
+            }
             created.set(row, targets.created().add(hash));
         }
         return targets.creates();

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 
 /**
  * Gives an existing type the key that a later import has chosen. This edits only the schema. In a
@@ -38,7 +39,10 @@ final class KeyChange {
                         .toList();
     }
 
-    /** The schema with the chosen keys. Types that share their declaration keep theirs. */
+    /**
+     * The schema with the chosen keys and referenced properties. Types that share their declaration
+     * keep theirs.
+     */
     static Schema of(Schema schema, List<TableProfile> tables) {
         Schema changed = schema;
         for (TableProfile table : tables) {
@@ -52,7 +56,71 @@ final class KeyChange {
                 changed = new KeyChange(layout).applyTo(changed);
             }
         }
+        for (TableProfile table : tables) {
+            for (var choice : table.choice().references().entrySet()) {
+                changed = redirected(changed, table, choice.getKey(), choice.getValue());
+            }
+        }
         return changed;
+    }
+
+    /** Lets a column find the same type's nodes by another property. Its relationships stay. */
+    private static Schema redirected(
+            Schema schema, TableProfile table, String column, InputFile.TableColumn chosen) {
+        TableLayout.End end =
+                TableLayout.of(schema, table, false)
+                        .filter(layout ->
+                                !table.choice().isDeclared()
+                                        && !layout.agrees(schema, column, chosen))
+                        .flatMap(layout -> layout.endOf(column))
+                        .orElse(null);
+        if (end == null
+                || end.target().key().size() != 1
+                || chosen.equals(InputFile.TableColumn.NONE)
+                || !TableLayout.targets(schema, chosen).contains(end.target())) {
+            return schema;
+        }
+        String key = end.target().key().getFirst().name();
+        String name = chosen.column().orElse(key);
+        Property by =
+                end.target().properties().stream()
+                        .filter(each -> TableLayout.isNamed(each, name))
+                        .findFirst()
+                        .orElseThrow(() ->
+                                ReferenceSearch.invalid(
+                                        table,
+                                        column,
+                                        chosen,
+                                        "%s has no such property. Import that column first"
+                                                .formatted(end.target().name())));
+        EdgeType old = end.edge();
+        var edge =
+                new EdgeType(
+                        old.number(),
+                        old.name(),
+                        old.declaration(),
+                        old.from(),
+                        old.to(),
+                        old.rules(),
+                        old.shape(),
+                        annotations(
+                                old,
+                                (_, text) ->
+                                        ColumnNames.partsOf(text, table).getFirst().equals(column)
+                                                ? ColumnNames.rekeyed(
+                                                        ColumnNames.reference(
+                                                                column,
+                                                                Optional.empty(),
+                                                                ColumnNames.separatorOf(text)),
+                                                        by.name(),
+                                                        key)
+                                                : text));
+        return new Schema(
+                schema.version(),
+                schema.nextNumber(),
+                schema.interfaces(),
+                schema.nodes(),
+                schema.edges().stream().map(each -> each.equals(old) ? edge : each).toList());
     }
 
     private Property property(String name) {
@@ -155,16 +223,6 @@ final class KeyChange {
 
     private EdgeType edge(EdgeType edge) {
         boolean isChanged = edge.equals(type);
-        List<Annotation> annotations =
-                edge.annotations().stream()
-                        .map(each ->
-                                each.name().equals(Annotation.DESCRIPTION)
-                                        ? new Annotation(
-                                                each.name(),
-                                                Optional.of(description(edge)),
-                                                each.options())
-                                        : each)
-                        .toList();
         return new EdgeType(
                 edge.number(),
                 edge.name(),
@@ -173,20 +231,34 @@ final class KeyChange {
                 edge.to(),
                 new EdgeType.Rules(edge.isMulti() && !isChanged, edge.outgoing(), edge.incoming()),
                 isChanged ? shape() : edge.shape(),
-                annotations);
+                annotations(edge, (target, text) -> reference(edge, target, text)));
     }
 
-    private String description(EdgeType edge) {
+    /** The annotations of a type, with a change to each reference in its description. */
+    static List<Annotation> annotations(
+            EdgeType edge, BiFunction<NodeType, String, String> change) {
+        return edge.annotations().stream()
+                .map(each ->
+                        each.name().equals(Annotation.DESCRIPTION)
+                                ? new Annotation(
+                                        each.name(),
+                                        Optional.of(description(edge, change)),
+                                        each.options())
+                                : each)
+                .toList();
+    }
+
+    private static String description(EdgeType edge, BiFunction<NodeType, String, String> change) {
         Optional<String> text = edge.description();
         List<String> ends = ColumnNames.endsOf(text);
         if (ends.size() == 2 && ColumnNames.fileOf(text).isPresent()) {
             return ColumnNames.ends(
                     ColumnNames.fileOf(text).orElseThrow(),
-                    reference(edge, edge.from(), ends.getFirst()),
-                    reference(edge, edge.to(), ends.getLast()));
+                    change.apply(edge.from(), ends.getFirst()),
+                    change.apply(edge.to(), ends.getLast()));
         }
         return ColumnNames.columnOf(text)
-                .map(column -> ColumnNames.column(reference(edge, edge.to(), column)))
+                .map(column -> ColumnNames.column(change.apply(edge.to(), column)))
                 .orElse(text.orElse(""));
     }
 

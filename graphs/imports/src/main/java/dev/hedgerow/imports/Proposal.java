@@ -225,7 +225,26 @@ public final class Proposal {
         return converted.repeatedKeys().getOrDefault(type, Set.of());
     }
 
-    /** The columns with text where their property has numbers, booleans or dates. */
+    /** If the column of a problem is a reference: what it refers to, and how to change that. */
+    public Optional<String> referenceAdvice(RowProblem problem) {
+        return layouts.stream()
+                .filter(layout ->
+                        layout.table().name().equals(problem.table())
+                                && !layout.table().choice().isDeclared())
+                .flatMap(layout ->
+                        layout.ends().stream()
+                                .filter(end ->
+                                        layout.table()
+                                                .inFile(end.column().name())
+                                                .equals(problem.column()))
+                                .map(layout::referenceAdvice))
+                .findFirst();
+    }
+
+    /**
+     * The columns with text where their property has numbers, booleans or dates, and those of a
+     * sync whose references have all lost their nodes.
+     */
     public List<Violation> badCells() {
         return converted.badCells();
     }

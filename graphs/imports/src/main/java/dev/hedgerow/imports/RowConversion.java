@@ -72,7 +72,7 @@ final class RowConversion {
         Set<NodeType> synced = synced();
         var known = new LinkedHashMap<NodeType, LongSet>();
         targets.forEach((type, nodes) -> known.put(type, nodes.known()));
-        current.ifPresent(graph -> graph.addNodes(known, synced));
+        current.ifPresent(graph -> graph.addNodes(targets, synced));
 
         ends.forEach(end -> end.readLookup(layouts, current));
         tables.forEach(table -> table.index(options.repeated(), known));
@@ -84,13 +84,19 @@ final class RowConversion {
         }
         Map<End, Reference> references = new LinkedHashMap<>();
         ends.forEach(end -> references.put(end.end(), end.reference()));
+        var refusals = new ArrayList<>(tables.stream().flatMap(TableConversion::badCells).toList());
+        var notes = new ArrayList<>(problems.all());
+        if (options.current().filter(TargetGraph::takesOptions).isPresent()) {
+            // Here the property's type does not decide: the import asks for the decimal mark.
+            notes.removeIf(each ->
+                    each.kind() == RowProblem.Kind.UNCLEAR_NUMBER && losses.all().contains(each));
+            if (options.sync()) {
+                ends.forEach(end ->
+                        end.lostTargets(options.current().orElseThrow()).ifPresent(refusals::add));
+            }
+        }
         return new ConvertedRows(
-                opener(sources),
-                problems.all(),
-                losses.all(),
-                tables.stream().flatMap(TableConversion::badCells).toList(),
-                repeatedKeys,
-                references);
+                opener(sources), notes, losses.all(), refusals, repeatedKeys, references);
     }
 
     private static Supplier<List<RowSource>> opener(List<Supplier<RowSource>> sources) {
@@ -104,6 +110,7 @@ final class RowConversion {
                 ColumnNames.hasOnlyValues(type) || options.missing() == MissingNodes.CREATE;
         return new EndColumn.Targets(
                 new LongSet(tables.stream().mapToLong(each -> each.table().rows()).sum()),
+                new LongSet(),
                 new LongSet(),
                 creates);
     }

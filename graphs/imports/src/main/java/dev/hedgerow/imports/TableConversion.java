@@ -266,6 +266,10 @@ final class TableConversion {
                             layout.isEdge()
                                     ? new References(end, parts.next())
                                     : new References(end, input)));
+            references.forEach(each ->
+                    each.column.observe(
+                            () -> layout.isEdge() ? each.column.values().cells(input) : each.cells,
+                            each.keys));
             var converted = new HashMap<Property, RawVector>();
             layout.type().key().forEach(property -> converted.put(property, parts.next()));
             properties.forEach(

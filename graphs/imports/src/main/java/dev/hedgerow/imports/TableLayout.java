@@ -5,6 +5,7 @@ import dev.hedgerow.imports.column.ColumnProfile;
 import dev.hedgerow.imports.column.WordNames;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ShellWords;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.NodeType;
@@ -246,6 +247,7 @@ final class TableLayout {
     private void addEnds(Schema schema) {
         switch (type) {
             case EdgeType edge -> {
+                requireChosenEnds();
                 ends.add(end(edge, edge.from(), endColumns().getFirst()));
                 ends.add(end(edge, edge.to(), endColumns().getLast()));
             }
@@ -261,6 +263,25 @@ final class TableLayout {
                                                             .isPresent())
                                             .ifPresent(column ->
                                                     ends.add(reference(schema, edge, column))));
+        }
+    }
+
+    /** Only its description can tell later imports which columns a declared type has. */
+    private void requireChosenEnds() {
+        List<String> chosen = table.choice().ends();
+        if (!chosen.isEmpty()
+                && !chosen.equals(endColumns())
+                && !table.choice().isDeclared()
+                && ColumnNames.endsOf(type.description()).isEmpty()) {
+            throw HedgerowException.of(
+                    Failure.INVALID_REQUEST,
+                    "Cannot choose the endpoint columns of the declared type %s with from= and to=: an import reads them from the schema. Add @description(\"%s\") to the type, or use 'hedgerow load'"
+                            .formatted(
+                                    type.name(),
+                                    ColumnNames.ends(
+                                            table.files().getFirst().name(),
+                                            chosen.getFirst(),
+                                            chosen.getLast())));
         }
     }
 
@@ -394,6 +415,23 @@ final class TableLayout {
         return ends.stream().filter(end -> end.column().name().equals(column)).findFirst();
     }
 
+    /** Whether an option means a property, by its own name or that of its column. */
+    static boolean isNamed(Property property, String name) {
+        return List.of(name, WordNames.property(name)).contains(property.name())
+                || ColumnNames.columnOf(property.description()).equals(Optional.of(name));
+    }
+
+    /** What a column refers to, and the option that changes this. */
+    String referenceAdvice(End end) {
+        String target = end.target().name();
+        String column = table.inFile(end.column().name());
+        String other = end.by().map(_ -> end.target().key().getFirst().name()).orElse("COLUMN");
+        String option =
+                "%s.%s=%s.%s".formatted(table.files().getFirst().name(), column, target, other);
+        return "%s refers to %s.%s; if it now has the values of another unique column, name that, as in --ref %s"
+                .formatted(column, target, end.property().name(), ShellWords.quoted(option));
+    }
+
     /** Whether a column refers to what is chosen, which can be nothing. */
     boolean agrees(Schema schema, String column, InputFile.TableColumn chosen) {
         return chosen.equals(InputFile.TableColumn.NONE)
@@ -409,13 +447,7 @@ final class TableLayout {
                         })
                         .filter(end ->
                                 chosen.column()
-                                        .map(name ->
-                                                List.of(name, WordNames.property(name))
-                                                                .contains(end.property().name())
-                                                        || ColumnNames.columnOf(
-                                                                        end.property()
-                                                                                .description())
-                                                                .equals(Optional.of(name)))
+                                        .map(name -> isNamed(end.property(), name))
                                         .orElse(end.by().isEmpty()))
                         .isPresent();
     }

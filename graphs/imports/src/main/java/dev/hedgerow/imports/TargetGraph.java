@@ -1,6 +1,7 @@
 package dev.hedgerow.imports;
 
 import dev.hedgerow.files.Row;
+import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.EntityType;
 import java.util.Map;
 import java.util.Optional;
@@ -15,6 +16,11 @@ public interface TargetGraph {
 
     /** Passes the rows of some types, each with whether a sync of its type can delete it. */
     void read(Set<String> types, BiConsumer<Row, Boolean> action);
+
+    /** Whether earlier imports have left relationships of a type. */
+    default boolean hasImported(EdgeType type) {
+        return false;
+    }
 
     /** What a user must do to give a type other endpoints, or to turn nodes into relationships. */
     default String remedy(String type) {

@@ -231,13 +231,19 @@ final class ProposalText {
                             "%s with the %s of another row, such as %s; the last row counts, or the first with --repeated first"
                                     .formatted(rows, column, examples);
                     case CREATED_NODE ->
-                            "%s with a %s that matches no %s, such as %s; the import creates %s with only a key (--missing skip leaves these references out)"
+                            "%s with a %s that matches no %s, such as %s; %s (--missing skip leaves these references out)"
                                     .formatted(
                                             rows,
                                             column,
                                             type,
                                             examples,
-                                            TextFormat.plural(problem.created(), type + " node"));
+                                            problem.created() == 0
+                                                    ? "the graph keeps the nodes that it has for them"
+                                                    : "the import creates %s with only a key"
+                                                            .formatted(
+                                                                    TextFormat.plural(
+                                                                            problem.created(),
+                                                                            type + " node")));
                     case NO_NODE ->
                             "%s with a %s that matches no %s, such as %s; these references are left out"
                                     .formatted(rows, column, type, examples);

@@ -340,4 +340,42 @@ class ImportCommandTest {
                 .isZero();
         assertThat(output()).contains("Wrote 1 Person inserted as one commit");
     }
+
+    @Test
+    void syncAnnouncesNoNodeThatExists() throws IOException {
+        String people = file("stub/people.csv", "id,name\n1,Ann\n2,Bob\n").toString();
+        String pets = file("stub/pets.csv", "id,owner\n7,9\n").toString();
+        assertThat(run("graph", "create", "stub")).isZero();
+        assertThat(run("import", "stub", people, pets, "--ref", "pets.owner=people", "--yes"))
+                .isZero();
+        out.reset();
+
+        assertThat(run("import", "stub", people, pets, "--sync", "--yes")).isZero();
+
+        assertThat(output())
+                .contains("matches no Person", "nothing changes")
+                .doesNotContain("creates");
+    }
+
+    @Test
+    void declaredTypesPromiseNothingThatTheImportRejects() throws IOException {
+        Path schema =
+                file(
+                        "own/own.pg",
+                        "node Item { sku: String @key\n price: Decimal(6,2)? }\nnode Shop { id: String @key }\nedge SoldAt: Item -> Shop");
+        String items = file("own/items.csv", "sku,price\na,123.125\n").toString();
+        String sold = "SoldAt=" + file("own/sold.csv", "item,shop\na,s\n") + ":from=item,to=shop";
+        assertThat(run("graph", "create", "own", schema.toString())).isZero();
+
+        assertThat(run("import", "own", items, "--yes")).isNotZero();
+        assertThat(run("import", "own", "--relationship", sold, "--yes")).isNotZero();
+
+        String description = "@description(\"file sold.csv, columns item → shop\")";
+        assertThat(output())
+                .contains("--decimal-mark", description)
+                .doesNotContain("decides", "no column 'from'");
+        Files.writeString(schema, Files.readString(schema) + " " + description);
+        assertThat(run("schema", "apply", "own", schema.toString(), "--yes")).isZero();
+        assertThat(run("import", "own", "--relationship", sold, "--yes")).isZero();
+    }
 }

@@ -340,4 +340,52 @@ final class KeyChangeTest {
         assertThat(graph.query("MATCH (t:Town) RETURN t.tag ORDER BY t.id"))
                 .isEqualTo("[[a],[x],[c]]");
     }
+
+    @ParameterizedTest
+    @EnumSource(names = {"TYPED", "OPEN"})
+    void referencesFollowTheNewKeyAsTheirRefusalSays(Kind kind) {
+        ImportedGraph graph = create(kind, release("1", "3"));
+        graph.rows("MATCH (:Shop {shop_id: 'S2'})-[v:Visit]->() SET v.times = 6");
+        graph.rows(
+                "MATCH (s:Shop {shop_id: 'S1'})-[r:HasTown]->(), (t:Town {id: 2}) DELETE r CREATE (s)-[:HasTown]->(t)");
+        ok(graph.load(key("towns.csv", "tag"), release("1", "3")));
+        String[] options = {
+            "refers to Town.id",
+            "--ref shops.csv.town_id=Town.tag",
+            "--ref visits.csv.town_id=Town.tag"
+        };
+
+        assertThat(graph.load(SYNC, release("a", "c")).body()).contains(options);
+        assertThat(graph.load(SYNC, release("8", "9")).body())
+                .contains(options)
+                .contains("a sync would delete");
+        ok(graph.load(references("towns.tag"), release("a", "c")));
+        assertThat(graph.load(SYNC, release("1", "3")).body())
+                .contains("refers to Town.tag", "a sync would delete");
+        ok(graph.load(SYNC, release("a", "c")));
+        ok(graph.load(references("towns.id"), release("1", "3")));
+
+        assertThat(graph.query("MATCH (s)-[:HasTown]->(t) RETURN t.tag ORDER BY s.shop_id"))
+                .isEqualTo("[[b],[c]]");
+        assertThat(
+                        graph.query(
+                                "MATCH (s)-[v:Visit]->(t) RETURN t.tag, v.times ORDER BY s.shop_id, t.tag"))
+                .isEqualTo("[[a,5],[c,5],[a,6]]");
+    }
+
+    private static String[] release(String first, String second) {
+        return new String[] {
+            "towns.csv",
+            TOWNS,
+            "shops.csv",
+            "shop_id,town_id\nS1,%s\nS2,%s\n".formatted(first, second),
+            "visits.csv",
+            "shop_id,town_id,times\nS1,%1$s,5\nS1,%2$s,5\nS2,%1$s,5\n".formatted(first, second)
+        };
+    }
+
+    private static Map<String, Object> references(String target) {
+        var file = Map.of("columns", Map.of("town_id", Map.of("refersTo", target)));
+        return Map.of("sync", true, "files", Map.of("shops.csv", file, "visits.csv", file));
+    }
 }
