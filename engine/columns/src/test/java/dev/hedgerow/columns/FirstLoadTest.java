@@ -527,7 +527,7 @@ final class FirstLoadTest {
 
     @ParameterizedTest
     @EnumSource
-    void loadThatIsCancelledCrashesOrIsOvertakenGivesTheSameGraph(Way way) {
+    void loadThatIsCancelledOrCrashesLeavesNothing(Way way) {
         Files files = files(way);
         int report = random.nextInt(2, 12);
         for (boolean crashes : List.of(false, true)) {
@@ -560,6 +560,12 @@ final class FirstLoadTest {
                                     }))
                     .isEqualTo(1);
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void loadThatIsOvertakenGivesTheSameGraph(Way way) {
+        Files files = files(way);
         var _ =
                 compare(
                         way,

@@ -434,25 +434,25 @@ record ImportLoad(
                 isPreview()
                         ? core.loads().preview(principal, graph, load, work)
                         : core.loads().write(principal, graph, load, work);
-        var committed =
-                new WriteOutcome.Committed(done.effect().head(), done.effect().counts(), false);
         WriteResult written =
                 isPreview()
                         ? RowViews.previewed(graph, branch, done.effect())
-                        : RowViews.written(graph, branch, committed)
-                                .withWarning(
-                                        core.queries()
-                                                .warmAfterLoad(
-                                                        graph,
-                                                        branch,
-                                                        committed,
-                                                        events::buildsColumns));
+                        : warmed(graph, branch, done.effect(), events);
         return new LoadedImport(
                 written.withRead(events.rowsRead()).with(done.schemaSteps()),
                 Optional.empty(),
                 done.keptEdits(),
                 done.overwrittenEdits(),
                 done.changesDataset());
+    }
+
+    private WriteResult warmed(
+            Graph graph, String branch, LoadRequest.Preview effect, LoadEvents events) {
+        var committed = new WriteOutcome.Committed(effect.head(), effect.counts(), false);
+        return RowViews.written(graph, branch, committed)
+                .withWarning(
+                        core.queries()
+                                .warmAfterLoad(graph, branch, committed, events::buildsColumns));
     }
 
     /** A rule that the caller could not bring to main would only obstruct the merge of its rows. */

@@ -5,6 +5,7 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.SchemaAdvice;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -177,7 +178,7 @@ public record Relaxation(String owner, Rule rule, List<String> arguments)
         var constraints = new ArrayList<>(shape.constraints());
         constraints.removeIf(each ->
                 isRule(each)
-                        && Set.copyOf(names())
+                        && new HashSet<>(names())
                                 .equals(
                                         each.properties().stream()
                                                 .map(number -> shape.property(number).name())

@@ -64,54 +64,8 @@ public final class Main {
                 Arrays.stream(args)
                         .filter(arg -> OPTIONS.stream().noneMatch(arg::startsWith))
                         .toList();
-        List<TableTarget> peers =
-                Arrays.stream(args)
-                        .filter(arg -> arg.startsWith(PEER))
-                        .map(arg -> TableTarget.peer(arg.substring(PEER.length())))
-                        .toList();
-        List<Benchmark> all =
-                List.of(
-                        new StoreBench(),
-                        new GroupBench(),
-                        new ClusterBench(),
-                        new FailoverBench(),
-                        new GraphBench(),
-                        new CypherBench(),
-                        new FloorBench(),
-                        new LargeGraphBench(),
-                        new LdbcBench(option(args, "--ldbc=").map(Path::of)),
-                        new LadybugBench(
-                                option(args, "--python=").orElse("python3"),
-                                option(args, "--lsqb=").map(Path::of),
-                                option(args, "--only=").orElse("")),
-                        new BoltBench(
-                                option(args, "--python=").orElse("python3"),
-                                option(args, "--neo4j=").map(Path::of),
-                                option(args, "--before=").map(Path::of),
-                                Arrays.stream(args)
-                                        .filter(arg ->
-                                                arg.matches("--(only|scale|effort|rounds)=.*"))
-                                        .toList()),
-                        new LibraryBench(option(args, "--python=")),
-                        new PeersBench(
-                                option(args, "--python="),
-                                factor(args, "--scale="),
-                                option(args, "--rounds=")),
-                        new HttpBench(),
-                        new BuildsBench(option(args, "--before=").map(Path::of)),
-                        new ForwardBench(),
-                        new ManyGraphsBench(option(args, "--only=").orElse("")),
-                        new ReviewBench(),
-                        new RemotesBench(option(args, "--only=").orElse("")),
-                        new TreesBench(
-                                option(args, "--python=").orElse("python3"),
-                                option(args, "--only=").orElse(""),
-                                factor(args, "--scale="),
-                                factor(args, "--effort=")),
-                        new TablesBench(peers),
-                        new ScanBench());
         var report = new Report(System.out);
-        for (Benchmark benchmark : all) {
+        for (Benchmark benchmark : all(args)) {
             if (requested.isEmpty() || requested.contains(benchmark.name())) {
                 System.out.println(benchmark.name());
                 Path folder = Files.createTempDirectory("hedgerow-bench");
@@ -122,6 +76,53 @@ public final class Main {
                 }
             }
         }
+    }
+
+    private static List<Benchmark> all(String[] args) {
+        List<TableTarget> peers =
+                Arrays.stream(args)
+                        .filter(arg -> arg.startsWith(PEER))
+                        .map(arg -> TableTarget.peer(arg.substring(PEER.length())))
+                        .toList();
+        return List.of(
+                new StoreBench(),
+                new GroupBench(),
+                new ClusterBench(),
+                new FailoverBench(),
+                new GraphBench(),
+                new CypherBench(),
+                new FloorBench(),
+                new LargeGraphBench(),
+                new LdbcBench(option(args, "--ldbc=").map(Path::of)),
+                new LadybugBench(
+                        option(args, "--python=").orElse("python3"),
+                        option(args, "--lsqb=").map(Path::of),
+                        option(args, "--only=").orElse("")),
+                new BoltBench(
+                        option(args, "--python=").orElse("python3"),
+                        option(args, "--neo4j=").map(Path::of),
+                        option(args, "--before=").map(Path::of),
+                        Arrays.stream(args)
+                                .filter(arg -> arg.matches("--(only|scale|effort|rounds)=.*"))
+                                .toList()),
+                new LibraryBench(option(args, "--python=")),
+                new PeersBench(
+                        option(args, "--python="),
+                        factor(args, "--scale="),
+                        option(args, "--rounds=")),
+                new HttpBench(),
+                new BuildsBench(option(args, "--before=").map(Path::of)),
+                new ForwardBench(),
+                new ManyGraphsBench(option(args, "--only=").orElse("")),
+                new ReviewBench(),
+                new RemotesBench(option(args, "--only=").orElse("")),
+                new TreesBench(
+                        option(args, "--python=").orElse("python3"),
+                        option(args, "--only=").orElse(""),
+                        factor(args, "--scale="),
+                        factor(args, "--effort=")),
+                new TablesBench(peers),
+                new ScanBench());
     }
 
     private static void delete(Path folder) throws IOException {
