@@ -72,10 +72,7 @@ public final class Warm implements OperationType<Warm.Request>, FirstLoad.Host {
         var head = new ViewAddress.Head(branch);
         try {
             versions.requireReadable(graph, head);
-            // readers of a release do not see the head, and a promotion reads it
-            if (loaded >= LOADED_MIN
-                    && isDue(loaded, rows(graph, head))
-                    && releases.find(graph, branch).isEmpty()) {
+            if (isWanted(graph, branch, loaded)) {
                 begins.run();
                 var _ = versions.get(graph, head, clock.deadline(TIMEOUT));
             }
@@ -102,9 +99,7 @@ public final class Warm implements OperationType<Warm.Request>, FirstLoad.Host {
     public void committed(FirstLoad load) {
         try {
             Graph graph = graphs.open(load.graph());
-            if (load.count() >= LOADED_MIN
-                    && isDue(load.count(), rows(graph, new ViewAddress.Head(load.branch())))
-                    && releases.find(graph, load.branch()).isEmpty()) {
+            if (isWanted(graph, load.branch(), load.count())) {
                 load.progress().buildsColumns();
                 var _ =
                         versions.get(
@@ -118,6 +113,13 @@ public final class Warm implements OperationType<Warm.Request>, FirstLoad.Host {
     @Override
     public boolean take(long bytes) {
         return versions.lend(bytes);
+    }
+
+    /** Readers of a release do not see the head, and a promotion reads it. */
+    private boolean isWanted(Graph graph, String branch, long loaded) {
+        return loaded >= LOADED_MIN
+                && isDue(loaded, rows(graph, new ViewAddress.Head(branch)))
+                && releases.find(graph, branch).isEmpty();
     }
 
     /**
