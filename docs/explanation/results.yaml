@@ -37,13 +37,14 @@ benchmarks:
       LadybugDB does not finish two everyday queries within 5 s, and those are not in the mean. The ratio of a query adds 1 ms to both sides.
       The best run of a query is one in which the compiler has little left to do.
       Between runs, a single query varies by up to a factor of two, and the everyday mean between 0.22 and 0.29.
+      The row of the load is newer: it has the medians of six and three runs, with the wheels of commit `736dfda96`, on 2027-01-04.
     rows:
       - {work: "everyday queries, geometric mean", ratio: 0.227, summary: "Everyday graph queries, best of up to 15 runs"}
       - {work: "`key`, one node (1.0 ms against 0.8 ms)", ratio: 1.09}
       - {work: "`range_wide`, a filtered scan (6.8 ms against 2.8 ms)", ratio: 2.05}
       - {work: "LSQB, geometric mean", ratio: 0.105}
       - {work: "LSQB q9 (44 ms against 20 ms)", ratio: 2.17}
-      - {work: "the load of the social graph, with the first query (27.5 s against 7.9 s)", ratio: 3.48, summary: "A load of 2.4 million relationships"}
+      - {work: "the load of the social graph, with the first query (13.5 s against 4.6 s)", ratio: 2.92, summary: "A load of 2.4 million relationships"}
 
   cypher:
     date: "2027-01-01"
@@ -63,27 +64,45 @@ benchmarks:
       - {work: "all paths of two hops, counted", ours: 7.14 ms, theirs: 200 ms}
 
   library:
-    date: "2027-01-03"
-    commit: "2b0de7292"
+    date: "2027-01-04"
+    commit: "736dfda96"
     peer: LadybugDB 0.22
     command: "./hedgerow bench library --python=venv/bin/python  # with the wheels, ladybug, pandas and pyarrow"
     jit: included
     notes: >-
       Each figure is the median of three new processes.
     rows:
-      - {work: "new directory to first answer, elapsed time (typed)", ours: 1.47 s, theirs: 0.17 s}
-      - {work: "new directory to first answer, elapsed time (open)", ours: 1.60 s, theirs: 0.17 s}
-      - {work: "memory at that point (typed)", ours: 224 MB, theirs: 87 MB}
-      - {work: "memory at that point (open)", ours: 230 MB, theirs: 87 MB}
-      - {work: "a frame of 200,000 rows in (typed)", ours: 2.79 s, theirs: 0.45 s}
-      - {work: "a frame of 200,000 rows in (open)", ours: 7.76 s, theirs: 0.45 s, summary: "Python: loading a pandas frame without a schema"}
-      - {work: "the same frame out (typed)", ours: 0.83 s, theirs: 0.23 s}
-      - {work: "the same frame out (open)", ours: 0.83 s, theirs: 0.23 s}
-      - {work: "1,000 point queries (typed)", ours: 2.65 s, theirs: 0.16 s, summary: "Python: the first 1,000 point queries"}
-      - {work: "1,000 point queries (open)", ours: 2.65 s, theirs: 0.16 s}
-      - {work: "1,000 single inserts (typed)", ours: 4.59 s, theirs: 0.26 s}
-      - {work: "1,000 single inserts (open)", ours: 4.24 s, theirs: 0.26 s}
-      - {work: "import of 1.5 million relationships from CSV (typed)", ours: 23.62 s, theirs: 4.09 s}
+      - {work: "new directory to first answer, elapsed time (typed)", ours: 1.20 s, theirs: 0.09 s}
+      - {work: "new directory to first answer, elapsed time (open)", ours: 1.30 s, theirs: 0.09 s}
+      - {work: "memory at that point (typed)", ours: 227 MB, theirs: 88 MB}
+      - {work: "memory at that point (open)", ours: 234 MB, theirs: 88 MB}
+      - {work: "a frame of 200,000 rows in (typed)", ours: 1.73 s, theirs: 0.30 s}
+      - {work: "a frame of 200,000 rows in (open)", ours: 3.98 s, theirs: 0.30 s, summary: "Python: loading a pandas frame without a schema"}
+      - {work: "the same frame out (typed)", ours: 0.53 s, theirs: 0.13 s}
+      - {work: "the same frame out (open)", ours: 0.53 s, theirs: 0.13 s}
+      - {work: "1,000 point queries (typed)", ours: 1.74 s, theirs: 0.06 s, summary: "Python: the first 1,000 point queries"}
+      - {work: "1,000 point queries (open)", ours: 1.84 s, theirs: 0.06 s}
+      - {work: "1,000 single inserts (typed)", ours: 3.04 s, theirs: 0.22 s}
+      - {work: "1,000 single inserts (open)", ours: 3.87 s, theirs: 0.22 s}
+      - {work: "import of 1.5 million relationships from CSV (typed)", ours: 9.83 s, theirs: 2.50 s}
+
+  peers:
+    date: "2027-01-04"
+    commit: "736dfda96"
+    peer: TuringDB 3.0
+    command: "./hedgerow bench peers --python=venv/bin/python  # with the wheels, turingdb, pandas and pyarrow"
+    jit: included
+    notes: >-
+      Each figure is the median of three rounds, which vary by a quarter.
+    rows:
+      - {work: "load and first answer (typed)", ours: 3.22 s, theirs: 0.65 s}
+      - {work: "load and first answer (open)", ours: 9.14 s, theirs: 0.65 s}
+      - {work: "a process that queries, branches and merges (typed)", ours: 8.72 s, theirs: 5.51 s}
+      - {work: "a process that queries, branches and merges (open)", ours: 9.46 s, theirs: 5.51 s}
+      - {work: "its peak memory (typed)", ours: 424 MB, theirs: 1020 MB}
+      - {work: "its peak memory (open)", ours: 492 MB, theirs: 1020 MB}
+      - {work: "a process that reads 100 branches again (typed)", ours: 3.36 s, theirs: 0.18 s}
+      - {work: "a process that reads 100 branches again (open)", ours: 3.74 s, theirs: 0.18 s}
 
   trees:
     date: "2027-01-01"
