@@ -22,8 +22,11 @@ import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.SchemaAdvice;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.OpenValues;
+import dev.hedgerow.schema.Relaxation;
+import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.Values;
 import dev.hedgerow.store.Store;
 import java.util.List;
@@ -122,7 +125,25 @@ public final class ConflictViews {
             case MergeOutcome.UpToDate(CommitTimestamp head) ->
                     written(graph, into, head, Counts.NONE, false);
             case MergeOutcome.Conflicts conflicts -> throw refused(store, open, into, conflicts);
-            case MergeOutcome.Rejected rejected -> throw rejected.failure();
+            case MergeOutcome.Rejected(var violations, long total) -> {
+                Schema schema = open.schema(into);
+                throw new MergeOutcome.Rejected(
+                                violations.stream()
+                                        .flatMap(each ->
+                                                (each.advice()
+                                                                        .filter(advice ->
+                                                                                Relaxation.changes(
+                                                                                        advice,
+                                                                                        schema))
+                                                                        .isPresent()
+                                                                ? SchemaAdvice.addressed(
+                                                                        List.of(each), graph, into)
+                                                                : List.of(each))
+                                                        .stream())
+                                        .toList(),
+                                total)
+                        .failure();
+            }
             case MergeOutcome.HeadMoved moved -> throw moved.failure();
         };
     }

@@ -32,6 +32,7 @@ import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.OperationId;
+import dev.hedgerow.kernel.SchemaAdvice;
 import dev.hedgerow.reviews.ConflictViews;
 import dev.hedgerow.reviews.ReviewResource;
 import dev.hedgerow.schema.Schemas;
@@ -44,6 +45,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Loads the rows of a proposal: into a new graph, into a branch, or on a new branch with a review.
@@ -424,7 +426,7 @@ record ImportLoad(
                         LoadRequest.Mode.MERGE);
         BiFunction<CommitPolicy, LoadRequest, ImportRequest.Imported> work =
                 (policy, commit) ->
-                        switch (graph.importFiles(policy, commit, merge)) {
+                        switch (advised(branch, () -> graph.importFiles(policy, commit, merge))) {
                             case ImportRequest.Imported done -> done;
                             case ImportRequest.Conflicted(var conflicts) ->
                                     throw ConflictViews.refused(
@@ -444,6 +446,18 @@ record ImportLoad(
                 done.keptEdits(),
                 done.overwrittenEdits(),
                 done.changesDataset());
+    }
+
+    /** A failed import deletes its draft or its new graph, so a command must name what stays. */
+    private <T> T advised(String branch, Supplier<T> work) {
+        try {
+            return work.get();
+        } catch (HedgerowException e) {
+            throw request.create().orElse(false)
+                    ? e
+                    : SchemaAdvice.addressed(
+                            e, request.graph(), branch.equals(draft) ? Branch.MAIN : branch);
+        }
     }
 
     private WriteResult warmed(

@@ -46,7 +46,6 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -314,14 +313,10 @@ public final class Graph {
      * @throws dev.hedgerow.kernel.HedgerowException ROWS_INVALID if the load would be refused
      */
     public LoadRequest.Preview previewLoad(LoadRequest request) {
-        return advised(request.branch(), () -> loader.preview(request));
-    }
-
-    private <T> T advised(String branch, Supplier<T> work) {
         try {
-            return work.get();
+            return loader.preview(request);
         } catch (HedgerowException e) {
-            throw SchemaAdvice.addressed(e, entry.name(), branch);
+            throw SchemaAdvice.addressed(e, entry.name(), request.branch());
         }
     }
 
@@ -334,10 +329,7 @@ public final class Graph {
      */
     public ImportRequest.Outcome importFiles(
             CommitPolicy policy, LoadRequest load, ImportRequest request) {
-        ImportRequest.Outcome outcome =
-                advised(
-                        load.branch(),
-                        () -> new Importer(graphContext.with(policy)).run(load, request));
+        ImportRequest.Outcome outcome = new Importer(graphContext.with(policy)).run(load, request);
         return request.isPreview() ? outcome : graphContext.written(load.branch(), outcome);
     }
 

@@ -82,6 +82,19 @@ public record Relaxation(String owner, Rule rule, List<String> arguments)
         }
     }
 
+    /** Whether an advice loosens a schema. A merge can also break a rule that its target lacks. */
+    public static boolean changes(SchemaAdvice advice, Schema schema) {
+        List<String> words = advice.arguments();
+        try {
+            return !new Relaxation(
+                            words.getFirst(), Rule.of(words.get(1)), words.subList(2, words.size()))
+                    .applyTo(schema)
+                    .equals(Schemas.print(schema));
+        } catch (HedgerowException _) {
+            return false;
+        }
+    }
+
     @Override
     public String applyTo(Schema schema) {
         List<? extends EntityType> owners = SchemaAmendment.owners(schema, owner);

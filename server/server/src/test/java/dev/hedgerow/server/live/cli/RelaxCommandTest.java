@@ -181,6 +181,37 @@ final class RelaxCommandTest {
     }
 
     @Test
+    void importForAReviewNamesMainAndNotItsDeletedDraft() {
+        server.ask(
+                server.token(),
+                "PUT",
+                "/v1/imports/draft/files/person.csv",
+                "id,name,age\n2,Bea,151\n");
+        server.post("/v1/imports/draft/proposal", Map.of("graph", "g"));
+
+        assertThat(server.post("/v1/imports/draft/load", Map.of("graph", "g")).body())
+                .contains("`hedgerow schema relax g Person range age`");
+    }
+
+    @Test
+    void mergeNamesARuleOfItsTarget() {
+        for (String branch : List.of("one", "two")) {
+            server.post("/v1/graphs/g/branches", Map.of("name", branch));
+            run(
+                    "query",
+                    "g@" + branch,
+                    "CREATE (:Person {id: %d, name: 'Di', mail: 'd@e'})"
+                            .formatted(branch.hashCode()));
+        }
+        Map<String, String> merge = Map.of("from", "one", "into", "two");
+        Matcher command = COMMAND.matcher(server.post("/v1/graphs/g/merge", merge).body());
+
+        assertThat(command.find()).isTrue();
+        assertThat(run(words(command.group(1)))).doesNotStartWith("exit");
+        assertThat(server.post("/v1/graphs/g/merge", merge).status()).isEqualTo(200);
+    }
+
+    @Test
     void openGraphNamesTheConstraintToDrop() {
         server.post("/v1/graphs", Map.of("name", "o", "schema", "open node U { k: Any? @unique }"));
         String write = "CREATE (:U {k: 1}), (:U {k: 1})";
