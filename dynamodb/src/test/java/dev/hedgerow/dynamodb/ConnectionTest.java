@@ -346,7 +346,9 @@ final class ConnectionTest {
             awaitHeld(90_000);
             var refused = testServer.ask("PutItem", values(1_800));
             assertThat(refused.status()).as(refused.text()).isEqualTo(503);
-            assertThat(refused.text()).contains("ServiceUnavailable", "try again");
+            assertThat(refused.text())
+                    .contains("ServiceUnavailable", "try again")
+                    .containsPattern("HEDGEROW_HEAP to [0-9]+[mg]");
         }
         awaitNothingHeld();
     }

@@ -15,6 +15,7 @@ final class Body {
     private final int most;
     private byte[] bytes = NONE;
     private int length;
+    private int wanted;
 
     /** The result of adding a part. */
     enum AddResult {
@@ -35,7 +36,8 @@ final class Body {
         }
         if (length + more > bytes.length) {
             int room = Math.min(most, Math.max(length + more, Math.max(FIRST, 2 * bytes.length)));
-            if (!sharedLimits.reserveBytes(room - bytes.length)) {
+            wanted = room - bytes.length;
+            if (!sharedLimits.reserveBytes(wanted)) {
                 return AddResult.NO_ROOM;
             }
             bytes = Arrays.copyOf(bytes, room);
@@ -43,6 +45,11 @@ final class Body {
         part.readBytes(bytes, length, more);
         length += more;
         return AddResult.FITS;
+    }
+
+    /** The bytes that the last growth of the buffer has asked for. */
+    int wanted() {
+        return wanted;
     }
 
     byte[] whole() {

@@ -197,7 +197,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
                 return true;
             }
             case TOO_LARGE -> refuse(context, ErrorResponses.tooLarge());
-            case NO_ROOM -> refuse(context, RequestDispatcher.overloaded());
+            case NO_ROOM -> refuse(context, sharedLimits.refusal(body.wanted()));
         }
         return false;
     }

@@ -144,7 +144,7 @@ public final class RequestDispatcher {
     }
 
     /** The response to a request above a limit. */
-    static Reply overloaded() {
+    private static Reply overloaded() {
         return ErrorResponses.unavailable("Too many requests are running; try again");
     }
 
@@ -168,7 +168,7 @@ public final class RequestDispatcher {
                     reply, responseContext, sent, compress, sharedLimits.requests()::release);
         }
         if (!sharedLimits.reserveBytes(sent.length)) {
-            Reply instead = overloaded();
+            Reply instead = sharedLimits.refusal(sent.length);
             return response(
                     instead,
                     responseContext,

@@ -1,9 +1,12 @@
 package dev.hedgerow.dynamodb.http;
 
 import dev.hedgerow.dynamodb.PortLimits;
+import dev.hedgerow.dynamodb.protocol.ErrorResponses;
+import dev.hedgerow.dynamodb.protocol.Reply;
 import dev.hedgerow.dynamodb.protocol.RequestProcessor;
 import dev.hedgerow.kernel.AdmissionControl;
 import dev.hedgerow.kernel.Clock;
+import dev.hedgerow.kernel.HeapBudget;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -56,6 +59,13 @@ public final class SharedLimits implements RequestProcessor.Memory {
     @Override
     public void releaseBytes(long count) {
         bytes.addAndGet(-count);
+    }
+
+    @Override
+    public Reply refusal(long count) {
+        return ErrorResponses.unavailable(
+                "Not enough memory for this request while others are running: try again, or "
+                        + HeapBudget.advice(bytes.get() + count, HeapBudget.TABLES.bytes()));
     }
 
     /** The number of open connections. */

@@ -31,9 +31,6 @@ public final class RequestProcessor {
      */
     private static final int SHORT_BYTES = 64 << 10;
 
-    private static final String NO_MEMORY =
-            "Not enough memory for this request while others are running; try again";
-
     /** The maximum number of bytes that one compressed byte can become. */
     private static final long INFLATION_MAX = 1032;
 
@@ -54,6 +51,9 @@ public final class RequestProcessor {
         boolean reserveBytes(long bytes);
 
         void releaseBytes(long bytes);
+
+        /** The response to a request for which this many bytes could not be reserved. */
+        Reply refusal(long bytes);
     }
 
     public RequestProcessor(
@@ -193,7 +193,7 @@ public final class RequestProcessor {
                         ? 0
                         : Math.min(bodyBytesMax, INFLATION_MAX * request.body().length);
         if (!memory.reserveBytes(inflated)) {
-            return ErrorResponses.unavailable(NO_MEMORY);
+            return memory.refusal(inflated);
         }
         try {
             byte[] body = Compression.inflated(request.body(), encoding, bodyBytesMax);
@@ -213,7 +213,7 @@ public final class RequestProcessor {
             return ErrorResponses.tooLarge();
         }
         if (!memory.reserveBytes(bytes)) {
-            return ErrorResponses.unavailable(NO_MEMORY);
+            return memory.refusal(bytes);
         }
         try {
             return of(tables.answer(operation, body, permission), operation, type);
