@@ -116,10 +116,11 @@ final class BulkPathsTest {
                     "\"" + "long".repeat(80) + "#\"");
 
     private final Environment environment = Environment.system();
-    private final Store store = TestStores.open(new MemoryDisk(environment.clock()), environment);
+    private final MemoryDisk disk = new MemoryDisk(environment.clock());
     private final List<Side> sides = new ArrayList<>();
 
     @TempDir Path folder;
+    private Store store = TestStores.open(disk, environment);
     private Queries.Settings settings = QueryFixture.SETTINGS;
     private int nodes = 12;
 
@@ -384,6 +385,55 @@ final class BulkPathsTest {
 
         assertThat(sum(side)).isEqualTo(0L);
         compare("afterwards", each -> each.write(INCREMENT));
+    }
+
+    /** Starts the servers of both sides again. */
+    private void restart() {
+        GraphId id = sides.getFirst().graph().id();
+        store.close();
+        store = TestStores.open(disk, environment);
+        sides.clear();
+        for (int bulkRows : List.of(Integer.MAX_VALUE, 1)) {
+            sides.add(side(id, bulkRows, -1, settings));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void largeBatchSurvivesACrashWhollyOrNotAtAll(boolean isTyped) {
+        nodes = 300;
+        create(isTyped ? TYPED : OPEN, -1);
+        var random = new Random(Seeds.next());
+        Runnable crash =
+                () -> {
+                    disk.crash(random);
+                    throw HedgerowException.of(Failure.CANCELLED);
+                };
+
+        for (int last : List.of(0, 1, 2, 3)) {
+            QueryFixture.refused(
+                    Failure.CANCELLED,
+                    () ->
+                            increment(
+                                    sides.getLast(),
+                                    at -> {
+                                        if (at == last) {
+                                            crash.run();
+                                        }
+                                    }));
+            restart();
+            assertThat(sum(sides.getLast())).isEqualTo(0L);
+        }
+        QueryFixture.refused(
+                Failure.CANCELLED,
+                () -> sides.getLast().write(CommitPolicy.of(_ -> crash.run()), INCREMENT));
+        restart();
+        compare("after the crashes", each -> each.write(INCREMENT));
+        disk.crash(random);
+        restart();
+
+        assertThat(sum(sides.getLast())).isEqualTo((long) nodes);
+        assertThat(columns(sides.getLast())).isEqualTo(columns(sides.getFirst()));
     }
 
     @Test

@@ -24,9 +24,13 @@ import dev.hedgerow.graph.ImportRequest;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.WriteOutcome;
+import dev.hedgerow.harness.AlsoReplicated;
 import dev.hedgerow.harness.Seeds;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.operations.Operations;
 import dev.hedgerow.schema.OpenRow;
@@ -62,6 +66,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Loads and imports into an open graph, with an {@link EntityIndex} and with a scan. */
+@AlsoReplicated
 final class IndexedLoadTest {
     private static final int FILLERS = 3_000;
     private static final List<String> JSON_KEYS =
@@ -92,8 +97,8 @@ final class IndexedLoadTest {
                     "900719925474099#.0");
 
     private final Environment environment = Environment.system();
-    private final CountedRows store =
-            new CountedRows(TestStores.open(new MemoryDisk(environment.clock()), environment));
+    private final MemoryDisk disk = new MemoryDisk(environment.clock());
+    private CountedRows store = new CountedRows(TestStores.open(disk, environment));
 
     @TempDir private Path folder;
 
@@ -160,6 +165,17 @@ final class IndexedLoadTest {
                 List<String> keys,
                 boolean isText,
                 boolean ofEdges) {
+            return load(branch, mode, label, keys, isText, ofEdges, (_, _) -> {});
+        }
+
+        Object load(
+                String branch,
+                LoadRequest.Mode mode,
+                String label,
+                List<String> keys,
+                boolean isText,
+                boolean ofEdges,
+                LoadRequest.Progress progress) {
             String text =
                     isText
                             ? keys.stream()
@@ -186,7 +202,13 @@ final class IndexedLoadTest {
             WriteOutcome outcome =
                     graph.load(
                             TRUSTED,
-                            LoadRequest.of(branch, List.of(source), "ann")
+                            new LoadRequest(
+                                            branch,
+                                            List.of(source),
+                                            "",
+                                            "ann",
+                                            Optional.empty(),
+                                            progress)
                                     .mode(mode)
                                     .ofTables(Optional.of(tables)));
             return outcome instanceof WriteOutcome.Committed done ? done.counts() : outcome;
@@ -306,25 +328,28 @@ final class IndexedLoadTest {
         store.close();
     }
 
-    private Side side(String name, String unique, long transactionBytes, long graphBytes) {
-        String schema = "open\nnode %s { id: Any? @unique }".formatted(unique);
+    private Side open(GraphId id, long transactionBytes, long graphBytes) {
         var graphs =
                 new Graphs(
                         store,
                         environment,
-                        new LoadRequest.Limits(folder, transactionBytes, 4_000, 2));
+                        new LoadRequest.Limits(folder, transactionBytes, 4_000, 2)
+                                .withProgressRows(16));
         var settings =
                 new Queries.Settings(graphBytes, Optional.empty(), 64 << 20, 2, Duration.ofDays(1));
-        var side =
-                new Side(
-                        graphs,
-                        graphs.create(new CreateGraph("default", name, schema, "g.pg", "ann")),
-                        new Queries(
-                                store,
-                                graphs,
-                                new Operations(store, environment),
-                                settings,
-                                environment));
+        return new Side(
+                graphs,
+                graphs.open(id),
+                new Queries(
+                        store, graphs, new Operations(store, environment), settings, environment));
+    }
+
+    private Side side(String name, String unique, long transactionBytes, long graphBytes) {
+        String schema = "open\nnode %s { id: Any? @unique }".formatted(unique);
+        Graph graph =
+                new Graphs(store, environment)
+                        .create(new CreateGraph("default", name, schema, "g.pg", "ann"));
+        Side side = open(graph.id(), transactionBytes, graphBytes);
         assertThat(
                         side.load(
                                 "main",
@@ -408,6 +433,60 @@ final class IndexedLoadTest {
             Supplier<Object> load = () -> side.load(branch, mode, label, keys, isText, kind > 7);
             return lacksMemory && mode != LoadRequest.Mode.SYNC ? withoutMemory(load) : load.get();
         };
+    }
+
+    /** Stops a load at each of its reports in turn, until it ends before that report. */
+    private List<Object> interruptedLoads(boolean hasIndex, boolean crashes, Random random) {
+        Side side = side(hasIndex ? "on" : "off", "U", -1, 16 << 20);
+        var effects = new ArrayList<Object>();
+        var _ = side.load("main", LoadRequest.Mode.MERGE, "P", numbers(0, 40), true, false);
+        List<Object> before = List.of(side.state("main"), side.feed("main"));
+        for (int last = 1; effects.isEmpty(); last++) {
+            if (!hasIndex) {
+                side.graphs().useIndexes(EntityIndex.Source.NONE);
+            }
+            var remaining = new AtomicLong(last);
+            LoadRequest.Progress stop =
+                    (_, _) -> {
+                        if (remaining.decrementAndGet() == 0) {
+                            if (crashes) {
+                                disk.crash(random);
+                            }
+                            throw HedgerowException.of(Failure.CANCELLED);
+                        }
+                    };
+            try {
+                effects.add(
+                        side.load(
+                                "main",
+                                LoadRequest.Mode.MERGE,
+                                "P",
+                                numbers(20, 50),
+                                true,
+                                false,
+                                stop));
+                assertThat(last).isGreaterThan(4);
+            } catch (HedgerowException e) {
+                assertThat(remaining).as(e.toString()).hasValue(0);
+                if (crashes) {
+                    store.close();
+                    store = new CountedRows(TestStores.open(disk, environment));
+                    side = open(side.graph().id(), -1, 16 << 20);
+                }
+                assertThat(List.<Object>of(side.state("main"), side.feed("main")))
+                        .isEqualTo(before);
+            }
+        }
+        return List.of(effects, side.state("main"), side.feed("main"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void loadThatIsCancelledOrCrashesLeavesNothing(boolean crashes) {
+        var random = new Random(Seeds.next());
+
+        assertThat(interruptedLoads(true, crashes, random))
+                .isEqualTo(interruptedLoads(false, crashes, random));
     }
 
     @ParameterizedTest
