@@ -98,7 +98,8 @@ public final class Warm implements OperationType<Warm.Request>, FirstLoad.Host {
     @Override
     public void committed(FirstLoad load) {
         try {
-            Graph graph = graphs.open(load.graph());
+            Graph graph =
+                    graphs.findUnlisted(load.graph()).orElseGet(() -> graphs.open(load.graph()));
             if (isWanted(graph, load.branch(), load.count())) {
                 load.progress().buildsColumns();
                 var _ =

@@ -1,16 +1,31 @@
 package dev.hedgerow.query;
 
+import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.columns.VersionStatistics;
+import dev.hedgerow.files.Csv;
+import dev.hedgerow.files.CsvLayout;
+import dev.hedgerow.files.RowSource;
 import dev.hedgerow.graph.Counts;
+import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.Graphs;
+import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.operations.Operations;
+import java.io.ByteArrayInputStream;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 final class WarmAfterLoadTest {
     private static final int LARGE = 10_000;
@@ -43,6 +58,43 @@ final class WarmAfterLoadTest {
         assertThat(scans()).isOne();
         assertThat(fixture.seen()).isEqualTo("[[0]]");
         assertThat(scans()).isOne();
+    }
+
+    @Test
+    void firstLoadOfACloneBuildsItsColumnsBeforeItIsListed(@TempDir Path folder) {
+        var graphs =
+                new Graphs(
+                        fixture.store,
+                        fixture.environment,
+                        new LoadRequest.Limits(folder, -1, 1 << 20, 2));
+        var queries =
+                new Queries(
+                        fixture.store,
+                        graphs,
+                        new Operations(fixture.store, fixture.environment),
+                        QueryFixture.SETTINGS,
+                        fixture.environment);
+        Graph clone =
+                graphs.createUnlisted(
+                        TRUSTED,
+                        "default",
+                        "clone",
+                        "ann",
+                        fixture.graph.schema("main"),
+                        Optional.empty());
+        String csv =
+                IntStream.range(0, LARGE)
+                        .mapToObj(Integer::toString)
+                        .collect(Collectors.joining("\n", "number\n", "\n"));
+        RowSource rows =
+                Csv.of(
+                        CsvLayout.node("Mark=f.csv"),
+                        new ByteArrayInputStream(csv.getBytes(UTF_8)),
+                        OptionalLong.empty());
+
+        var _ = clone.load(TRUSTED, LoadRequest.of("main", List.of(rows), "ann")).orThrow();
+
+        assertThat(queries.versionStatistics().cached()).isOne();
     }
 
     @Test

@@ -171,6 +171,14 @@ public final class Graphs {
         return new Graph(context(id).quiet(), entry);
     }
 
+    /** Opens a graph of {@link #createUnlisted}; empty once it is listed or abandoned. */
+    public Optional<Graph> findUnlisted(GraphId id) {
+        try (var now = store.snapshot()) {
+            return now.get(GraphKeys.unlisted(id))
+                    .map(row -> new Graph(context(id).quiet(), decode(id, row.fields())));
+        }
+    }
+
     /** Prepares an unlisted graph for {@link #publish}, whose transaction the consumer joins. */
     public Staged stage(Graph unlisted, Consumer<Transaction> inPublish) {
         return new Staged(new UnlistedGraph(context(unlisted.id()), inPublish));

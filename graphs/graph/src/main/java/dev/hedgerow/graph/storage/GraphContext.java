@@ -83,7 +83,7 @@ public record GraphContext(
                 firstLoads);
     }
 
-    /** The same without listeners, which could not open an unlisted graph. */
+    /** The same without the listeners that could not open an unlisted graph. */
     public GraphContext quiet() {
         return new GraphContext(
                 id,
@@ -97,12 +97,7 @@ public record GraphContext(
                 (_, _) -> {},
                 (_, _, _) -> {},
                 EntityIndex.Source.NONE,
-                new FirstLoad.Host() {
-                    @Override
-                    public boolean take(long bytes) {
-                        return firstLoads.take(bytes);
-                    }
-                });
+                firstLoads);
     }
 
     public TransactionOptions options(Optional<IdempotencyKey> key) {
