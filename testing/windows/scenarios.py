@@ -167,8 +167,8 @@ class Windows(unittest.TestCase):
         with hedgerow.open(self.data, archive_location=archive) as db:
             graph = db.create_graph("con", schema)
             graph.query("CREATE (:Aux {id: 1}), (:AUX {id: 2}), (:Nul {id: 3})")
-            graph.hibernate().wait()
-            graph.wake()
+            graph.storage.hibernate().wait()
+            graph.storage.wake()
             db.back_up_cell().wait()
             db.check_cell_backup().wait()
             self.command("export", "con", "--format=parquet", "--to", export, "--open", self.data)

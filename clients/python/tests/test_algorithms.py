@@ -61,7 +61,7 @@ def graph(db: hedgerow.Client, request: pytest.FixtureRequest) -> hedgerow.Graph
         "MATCH (a:N {k: 0}), (b:N {k: 184}) CREATE (:Keyless),"
         " (b)<-[:Other]-(a)-[:E {w: -1.0}]->(:Pair {day: date('2020-01-02'), name: 'a, ]'})"
     )
-    made.create_tag("v1")
+    made.tags.create("v1")
     made.query("MATCH (n:N) WHERE n.k % 2 = 0 DETACH DELETE n")
     return made
 

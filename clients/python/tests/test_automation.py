@@ -18,14 +18,14 @@ def test_tasks_run_in_order(db: hedgerow.Client, shop: hedgerow.Graph) -> None:
 
 
 def test_lock_excludes_callers_without_its_token(shop: hedgerow.Graph) -> None:
-    with shop.lock("nightly") as lock:
+    with shop.releases.lock("nightly") as lock:
         with pytest.raises(hedgerow.ConflictError, match="nightly"):
-            shop.promote()
+            shop.releases.promote()
         lock.renew()
-        shop.promote(lock_token=lock.token)
+        shop.releases.promote(lock_token=lock.token)
     with pytest.raises(hedgerow.HedgerowError, match="is lost"):
-        shop.follow(lock_token=lock.token)
-    shop.follow()
+        shop.releases.follow(lock_token=lock.token)
+    shop.releases.follow()
 
 
 def test_schedule_is_paused_and_deleted(shop: hedgerow.Graph) -> None:

@@ -68,7 +68,7 @@ def methods() -> Iterator[set[str]]:
     for file in (*sources.glob("[a-z]*.py"), *sources.glob("_graph_*.py"), sources / "_loads.py"):
         module = ast.parse(file.read_text(encoding="utf-8"))
         classes = [each for each in module.body if isinstance(each, ast.ClassDef)]
-        inherited = functions(graph_base.body) if "graph" in file.name else {}
+        inherited = functions(graph_base.body) if "_graph_base" in ast.dump(module) else {}
         for own in (functions(module.body), *(functions(each.body) for each in classes)):
             visible = functions(module.body) | inherited | own
             private = shared | {name: each for name, each in visible.items() if name[0] == "_"}

@@ -108,22 +108,22 @@ def test_blame_lists_the_nodes_of_an_ambiguous_caption(shop: Graph) -> None:
 
 def test_release_pins_what_readers_see(shop: Graph) -> None:
     _set(shop, 1)
-    first = shop.promote()
+    first = shop.releases.promote()
     _set(shop, 2)
 
     assert first.release is not None
-    assert (_visits(shop), shop.release().freshness.commits) == (1, 1)
-    shop.promote()
+    assert (_visits(shop), shop.releases.get().freshness.commits) == (1, 1)
+    shop.releases.promote()
     assert _visits(shop) == 2
-    shop.rollback()
+    shop.releases.rollback()
     assert _visits(shop) == 1
-    shop.follow()
-    assert (_visits(shop), shop.release().release) == (2, None)
+    shop.releases.follow()
+    assert (_visits(shop), shop.releases.get().release) == (2, None)
 
 
 def test_operation_is_awaited(db: hedgerow.Client, shop: Graph) -> None:
     _set(shop, 1)
-    done = shop.warm().wait(progress=True)
+    done = shop.storage.warm().wait(progress=True)
 
     assert done.state == "succeeded"
     assert done.steps

@@ -33,7 +33,7 @@ LISTS: dict[str, Lister] = {
     "listUsers": lambda db, _: db.access.users(),
     "listAudit": lambda db, _: db.access.audit(),
     "listBranches": lambda _, graph: graph.branches(),
-    "listTags": lambda _, graph: graph.tags(),
+    "listTags": lambda _, graph: graph.tags.list(),
     "showLog": lambda _, graph: graph.log(),
     "nodeHistory": lambda _, graph: graph.history("Customer", "c0"),
     "relationshipHistory": lambda _, graph: graph.history(
@@ -54,7 +54,7 @@ def create(db: hedgerow.Client, graph: hedgerow.Graph, files: Path, name: str) -
     db.create_token(name, "read")
     db.memory("m", scope="ann").remember(name)
     db.access.create_user(f"u{name}", "12345678")
-    graph.create_tag(f"v-{name}")
+    graph.tags.create(f"v-{name}")
     graph.stored_queries.add(name, "RETURN 1")
     graph.create_branch(name)
     # Both branches create this node, so each later review has one more conflict.

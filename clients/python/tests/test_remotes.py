@@ -16,16 +16,16 @@ def test_clone_pulls_a_publication(
     db: hedgerow.Client, shop: hedgerow.Graph, server: Server
 ) -> None:
     location = server.home / "exports" / shop.name
-    shop.publish(location).wait()
+    shop.publications.publish(location).wait()
     copy = db.clone(location, shop.name + "-copy")
     shop.query("CREATE (:Customer {id_: 'ann'})")
-    shop.publish(location).wait()
-    assert copy.pull().commits == 1
+    shop.publications.publish(location).wait()
+    assert copy.origin.pull().commits == 1
     assert copy.query(NAMES).rows == shop.query(NAMES).rows
-    [publication] = shop.publications()
+    [publication] = shop.publications.list()
     assert publication.commit == shop.log()[0].commit
-    shop.remove_publication(publication.location).wait()
-    assert shop.publications() == []
+    shop.publications.remove(publication.location).wait()
+    assert shop.publications.list() == []
     db.sources.remove(copy.name)
     copy.query("CREATE (:Customer {id_: 'bob'})")
 
@@ -47,11 +47,11 @@ def test_clone_of_an_empty_graph_pushes_twice_to_one_review(
             copy.create_branch("mine")
             for name in ("ann", "bob"):
                 copy.query("CREATE (:Customer {id_: $name})", {"name": name}, at="mine")
-                pushed = copy.push("mine", message=name)
+                pushed = copy.origin.push("mine", message=name)
                 assert (pushed.review, pushed.rows) == ("1", 1)
-            assert copy.pull().commits == 0
+            assert copy.origin.pull().commits == 0
             confirmed.unlink()
-            for refused in (copy.pull, lambda: copy.push("mine")):
+            for refused in (copy.origin.pull, lambda: copy.origin.push("mine")):
                 with pytest.raises(hedgerow.AccessError, match="could act as you there"):
                     refused()
     finally:

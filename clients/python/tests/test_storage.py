@@ -10,10 +10,10 @@ COUNT = "MATCH (c:Customer {id_: 'gone'}) RETURN count(*)"
 
 
 def test_retention_is_unlimited_until_it_is_set(shop: hedgerow.Graph) -> None:
-    assert shop.storage().retention_days is None
-    assert shop.retain(30).retention_days == 30
-    assert shop.compact().wait().output["skipped"] == []
-    assert shop.retain(None).state_bytes > 0
+    assert shop.storage.get().retention_days is None
+    assert shop.storage.retain(30).retention_days == 30
+    assert shop.storage.compact().wait().output["skipped"] == []
+    assert shop.storage.retain(None).state_bytes > 0
     assert all(commit.readable for commit in shop.log())
 
 
@@ -40,13 +40,13 @@ def test_deleted_graph_comes_back_until_it_is_purged(
 
 def test_restore_in_place_needs_consent_to_undo_an_erasure(shop: hedgerow.Graph) -> None:
     shop.load({"Customer": [{"id_": "gone"}]})
-    made = shop.back_up().wait().output["backup"]
+    made = shop.backups.create().wait().output["backup"]
     shop.erase("Customer", "gone").wait()
     id = shop.info().id
 
     with pytest.raises(hedgerow.HedgerowError, match="older than the erasure"):
-        shop.restore_in_place()
-    report = shop.restore_in_place(allow_erased=True)
+        shop.backups.restore()
+    report = shop.backups.restore(allow_erased=True)
 
     assert (report.backup, report.replaced) == (made, id)
     assert "erasures" in [each.kind for each in report.omitted]
@@ -54,14 +54,14 @@ def test_restore_in_place_needs_consent_to_undo_an_erasure(shop: hedgerow.Graph)
 
 
 def test_graph_hibernates_and_returns_from_its_backup(shop: hedgerow.Graph) -> None:
-    shop.hibernate().wait()
+    shop.storage.hibernate().wait()
     assert shop.info().hibernated
-    assert not shop.wake().hibernated
-    made = shop.back_up().wait().output["backup"]
+    assert not shop.storage.wake().hibernated
+    made = shop.backups.create().wait().output["backup"]
     with hedgerow.connect() as client:
         assert client.back_up_cell().wait().output["backup"] == client.backups()[0].id
         assert client.backups(shop.name)[0].id == made
-        assert shop.check_backup(made).wait().output["backup"] == made
+        assert shop.backups.check(made).wait().output["backup"] == made
         assert client.check_cell_backup().wait().output["chunks"] > 0
         copy = client.restore_backup(shop.name, backup=made, name=shop.name + "-restored")
         assert copy.info().commit == shop.info().commit
@@ -70,6 +70,6 @@ def test_graph_hibernates_and_returns_from_its_backup(shop: hedgerow.Graph) -> N
         with pytest.raises(hedgerow.NotFoundError, match="earlier time"):
             client.restore_backup(shop.name, at="2999-01-01T00:00:00Z", name="future")
         assert client.check_archive().problems == ()
-    for move in (lambda to: shop.move(to, dry_run=True), shop.move):
+    for move in (lambda to: shop.storage.move(to, dry_run=True), shop.storage.move):
         with pytest.raises(hedgerow.HedgerowError, match="already"):
             move("control")

@@ -58,7 +58,7 @@ def members(owner: Definition) -> Iterator[str]:
             if each.name == "__init__":
                 yield from re.findall(r"self\.(\w+)(?::.*)? = ", ast.unparse(each))
             # users do not call a constructor that takes the transport
-            if "Transport" not in signature(each):
+            if not re.search("Transport|GraphBase", signature(each)):
                 yield signature(each)
 
 

@@ -30,7 +30,7 @@ def test_revert_reports_conflicts_with_later_commits(shop: hedgerow.Graph) -> No
 
 def test_cherry_pick_and_revert_to_a_tag(shop: hedgerow.Graph) -> None:
     visit(shop, 1)
-    shop.create_tag("one")
+    shop.tags.create("one")
     shop.create_branch("dev")
     picked = visit(shop, 2, at="dev")
 
@@ -40,8 +40,8 @@ def test_cherry_pick_and_revert_to_a_tag(shop: hedgerow.Graph) -> None:
     assert shop.revert_to("one", dry_run=True).dry_run
     shop.revert_to("one")
     assert shop.query(VISITS).scalar() == 1
-    shop.delete_tag("one")
-    assert shop.tags() == []
+    shop.tags.delete("one")
+    assert shop.tags.list() == []
 
 
 def test_dump_keeps_history_and_fork_does_not(

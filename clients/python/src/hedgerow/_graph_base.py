@@ -19,18 +19,19 @@ View: TypeAlias = str | datetime | date
 
 
 class GraphBase:
-    _transport: Transport
-    name: str
+    def __init__(self, transport: Transport, name: str) -> None:
+        self._transport = transport
+        self._name = name
 
     def _path(self, *segments: str) -> str:
-        return path("graphs", self.name, *segments)
+        return path("graphs", self._name, *segments)
 
     def _written(
         self, action: str, body: Mapping[str, Any], progress: bool | None, key: str | None
     ) -> Commit:
         call = Call("POST", self._path(action), body=given(body), key=key or new_key())
         return build(
-            Commit, await_written(call, self._transport, f"{action} {self.name}", progress)
+            Commit, await_written(call, self._transport, f"{action} {self._name}", progress)
         )
 
     def _get(self, *segments: str, **query: Any) -> Any:

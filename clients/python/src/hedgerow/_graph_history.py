@@ -1,4 +1,4 @@
-"""Branches, tags, the commit log and diffs."""
+"""Branches, the commit log and diffs."""
 
 from __future__ import annotations
 
@@ -14,7 +14,6 @@ from .models import (
     Commit,
     Diff,
     NodeChange,
-    Tag,
     ValueOrigin,
 )
 from .rules import Rules, lifetime_json
@@ -59,7 +58,7 @@ class HistoryMethods(GraphBase):
     @property
     def rules(self) -> Rules:
         """Automatic merges, the lifetime of branches, and captions."""
-        return Rules(self._transport, self.name)
+        return Rules(self._transport, self._name)
 
     def delete_branch(self, name: str, *, idempotency_key: str | None = None) -> Branch:
         """Deletes a branch, whose forks get its parent as theirs.
@@ -121,23 +120,6 @@ class HistoryMethods(GraphBase):
             query |= {"type": entity.type, **relationship_address(entity, key)}
         found = self._transport.json(Call("GET", self._path("blame"), query=query))
         return _methods.blame_list(build(ValueOrigin, each) for each in found["values"])
-
-    def tags(self) -> list[Tag]:
-        """The tags, ordered by name."""
-        return [build(Tag, each) for each in pages(self._transport, self._path("tags"), "tags")]
-
-    def create_tag(
-        self, name: str, at: View = "main", *, message: str = "", idempotency_key: str | None = None
-    ) -> Tag:
-        """Names a commit, and keeps it readable whatever the retention is."""
-        body = {"name": name, "at": view(at), "message": message}
-        return build(Tag, self._post("tags", body, idempotency_key))
-
-    def delete_tag(self, name: str, *, idempotency_key: str | None = None) -> None:
-        """Deletes a tag. This needs the right to administer."""
-        self._transport.json(
-            Call("DELETE", self._path("tags", name), key=idempotency_key or new_key())
-        )
 
     def diff(self, before: View, after: View = "main", *, limit: int = 100) -> Diff:
         """The rows that differ between two views, with at most ``limit`` of them in detail."""

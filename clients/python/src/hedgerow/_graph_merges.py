@@ -136,7 +136,7 @@ class MergeMethods(GraphBase):
     @property
     def reviews(self) -> Reviews:
         """The requests to merge a branch."""
-        return Reviews(self._transport, self.name)
+        return Reviews(self._transport, self._name)
 
     def unify(self, branch: str, into: str = "main", *, message: str | None = None) -> list[Commit]:
         """Resolves the conflicts ``duplicate`` and ``id-collision``, with commits on ``branch``.

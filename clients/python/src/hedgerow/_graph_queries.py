@@ -86,7 +86,7 @@ class QueryMethods(GraphBase):
             lease: The seconds after which the server rolls it back if this process dies or hangs.
                 At most 300. A thread renews it.
         """
-        return Transaction(self._transport, self.name, at, message, lease)
+        return Transaction(self._transport, self._name, at, message, lease)
 
     def run_transaction(
         self,
@@ -172,7 +172,7 @@ class QueryMethods(GraphBase):
     @property
     def stored_queries(self) -> StoredQueries:
         """The stored queries."""
-        return StoredQueries(self._transport, self.name)
+        return StoredQueries(self._transport, self._name)
 
     def _result(self, call: Call) -> Result:
         def read(response: Response) -> Result:

@@ -203,7 +203,7 @@ class Client:
 
         With ``at``, it takes the first backup after that time, and returns ``main`` to that state.
         ``restored`` of the result lists what the new graph lacks, such as the tokens of the
-        original. :meth:`Graph.restore_in_place` keeps those.
+        original. ``graph.backups.restore`` keeps those.
         """
         body = {"graph": graph, "name": name or graph} | ({"backup": backup} if backup else {})
         if at is not None:

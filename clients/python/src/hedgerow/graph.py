@@ -1,4 +1,4 @@
-"""One graph, with its schema and loads. The ``_graph_*`` modules have its other methods."""
+"""One graph: its schema, loads and exports. The ``_graph_*`` modules have its other methods."""
 
 from __future__ import annotations
 
@@ -14,12 +14,10 @@ from ._graph_base import View, view
 from ._graph_history import HistoryMethods
 from ._graph_merges import MergeMethods
 from ._graph_queries import QueryMethods
-from ._graph_releases import ReleaseMethods
-from ._graph_storage import StorageMethods
-from ._graph_transfers import TransferMethods
 from ._json import build
 from ._schemas import schema_text
-from ._transport import Call, Transport, new_key
+from ._transport import Call, Transport, download, new_key, unpack
+from .automation import Schedules
 from .draft import Draft, drafted
 from .errors import InvalidRequestError
 from .imports import Datasets
@@ -31,14 +29,16 @@ from .models import (
     SchemaPlan,
 )
 from .operation import Operation, operation_of
+from .releases import Releases
+from .remotes import Origin, Publications
+from .storage import Backups, Storage
+from .tags import Tags
 
 if TYPE_CHECKING:
     import networkx
 
 
-class Graph(
-    QueryMethods, HistoryMethods, MergeMethods, ReleaseMethods, TransferMethods, StorageMethods
-):
+class Graph(QueryMethods, HistoryMethods, MergeMethods):
     """One graph of a server. ``at`` is a view: a branch, the id of a commit, or a time.
 
     Every method that writes makes one commit or changes nothing. Repeating a call with the same
@@ -52,12 +52,16 @@ class Graph(
     def __init__(
         self, transport: Transport, name: str, restored: RestoreReport | None = None
     ) -> None:
-        self._transport = transport
-        self.name = name
+        super().__init__(transport, name)
         self.restored = restored
 
     def __repr__(self) -> str:
-        return f"Graph({self.name!r})"
+        return f"Graph({self._name!r})"
+
+    @property
+    def name(self) -> str:
+        """The name or id by which it was opened."""
+        return self._name
 
     def info(self) -> GraphInfo:
         """The newest commit, and the number of rows by type."""
@@ -70,7 +74,48 @@ class Graph(
     @property
     def datasets(self) -> Datasets:
         """What the graph remembers of its imports."""
-        return Datasets(self._transport, self.name)
+        return Datasets(self._transport, self._name)
+
+    @property
+    def tags(self) -> Tags:
+        """The names of commits."""
+        return Tags(self._transport, self._name)
+
+    @property
+    def releases(self) -> Releases:
+        """What readers see, and the lock for changing that."""
+        return Releases(self._transport, self._name)
+
+    @property
+    def schedules(self) -> Schedules:
+        """The actions that run regularly."""
+        return Schedules(self._transport, self._name)
+
+    @property
+    def storage(self) -> Storage:
+        """Retention, hibernation and moves."""
+        return Storage(self._transport, self._name)
+
+    @property
+    def backups(self) -> Backups:
+        """The archived backups."""
+        return Backups(self)
+
+    @property
+    def origin(self) -> Origin:
+        """Pulls and pushes of a clone.
+
+        Preview: this can change in any release.
+        """
+        return Origin(self._transport, self._name)
+
+    @property
+    def publications(self) -> Publications:
+        """Copies in files, which others can clone.
+
+        Preview: this can change in any release.
+        """
+        return Publications(self._transport, self._name)
 
     def load(
         self,
@@ -233,3 +278,49 @@ class Graph(
         body = {**schema_text(schema), "on": at, "allowDataLoss": allow_data_loss}
         plan = self._post("schema/apply", body, idempotency_key)
         return operation_of(self._transport, plan["operation"]) if plan.get("operation") else None
+
+    def export(
+        self,
+        file: str | os.PathLike[str],
+        at: View = "main",
+        *,
+        format: Literal["jsonl", "parquet", "csv"] = "jsonl",
+    ) -> str:
+        """Writes all nodes and relationships of a view on this machine. Returns the commit.
+
+        JSONL is one file. Parquet and CSV need an empty directory, and have one for each type.
+        """
+        if "://" in os.fspath(file):
+            raise ValueError("export() supports only local paths: use start_export() for S3")
+        call = Call("GET", self._path("export"), {"at": view(at), "format": format})
+        write = download if format == "jsonl" else unpack
+        return write(self._transport, call, file)["hedgerow-commit"]
+
+    def start_export(
+        self,
+        to: str,
+        at: View = "main",
+        *,
+        format: Literal["parquet", "csv"] = "parquet",
+        idempotency_key: str | None = None,
+    ) -> Operation:
+        """Lets the server write a view to ``s3://BUCKET/PREFIX`` or a directory of its machine."""
+        body = {"to": to, "at": view(at), "format": format}
+        return operation_of(self._transport, self._post("export", body, idempotency_key))
+
+    def dump(self, file: str | os.PathLike[str]) -> None:
+        """Writes the graph with its history to a file for :meth:`Client.load_dump`."""
+        download(self._transport, Call("GET", self._path("dump")), file)
+
+    def erase(
+        self, type: str, *node_key: str | int, idempotency_key: str | None = None
+    ) -> Operation:
+        """Erases a node and its relationships from all history and files, and outputs a report."""
+        body = {"type": type, "key": [str(part) for part in node_key]}
+        return operation_of(self._transport, self._post("erase", body, idempotency_key))
+
+    def delete(self, *, purge: bool = False, idempotency_key: str | None = None) -> Operation:
+        """Deletes the graph, for seven days reversibly. ``purge`` erases it from all files."""
+        query = {"purge": "true"} if purge else {}
+        call = Call("DELETE", self._path(), query, key=idempotency_key or new_key())
+        return operation_of(self._transport, self._transport.json(call))

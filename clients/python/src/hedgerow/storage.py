@@ -1,4 +1,4 @@
-"""Retention, moves, backups, erasure and deletion."""
+"""Retention, moves, hibernation and backups."""
 
 from __future__ import annotations
 
@@ -17,8 +17,10 @@ from .models import (
 from .operation import Operation, operation_of
 
 
-class StorageMethods(GraphBase):
-    def storage(self) -> GraphStorage:
+class Storage(GraphBase):
+    """Where and for how long a graph is kept: :attr:`Graph.storage`."""
+
+    def get(self) -> GraphStorage:
         """The retention, and the bytes of the state and of the history as last counted."""
         return build(GraphStorage, self._get("storage"))
 
@@ -50,9 +52,9 @@ class StorageMethods(GraphBase):
         With ``dry_run``, it changes nothing and returns what would move.
         """
         if dry_run:
-            call = Call("POST", path("moves", "dry-run"), body={"graph": self.name, "to": to})
+            call = Call("POST", path("moves", "dry-run"), body={"graph": self._name, "to": to})
             return build(MovePlan, self._transport.json(call))
-        body = {"graph": self.name, "to": to}
+        body = {"graph": self._name, "to": to}
         call = Call("POST", path("moves"), body=body, key=idempotency_key or new_key())
         return operation_of(self._transport, self._transport.json(call))
 
@@ -64,18 +66,28 @@ class StorageMethods(GraphBase):
         """Wakes a hibernated graph ahead of its next request."""
         return build(GraphInfo, self._post("wake", None, None))
 
-    def back_up(self, *, idempotency_key: str | None = None) -> Operation:
+    def warm(self, *, idempotency_key: str | None = None) -> Operation:
+        """Reads the graph into memory, so that the first query does not have to."""
+        return operation_of(self._transport, self._post("warm", None, idempotency_key))
+
+
+class Backups(GraphBase):
+    """The archived backups of a graph: :attr:`Graph.backups`. :meth:`Client.backups` lists them."""
+
+    def __init__(self, graph: GraphBase) -> None:
+        super().__init__(graph._transport, graph._name)
+        self._graph = graph
+
+    def create(self, *, idempotency_key: str | None = None) -> Operation:
         """Backs the graph up to the archive location, incrementally."""
         return operation_of(self._transport, self._post("backups", None, idempotency_key))
 
-    def check_backup(
-        self, backup: str | None = None, *, idempotency_key: str | None = None
-    ) -> Operation:
+    def check(self, backup: str | None = None, *, idempotency_key: str | None = None) -> Operation:
         """Reads an archived backup of the graph completely, by default the newest."""
         body = given({"backup": backup})
         return operation_of(self._transport, self._post("backups/check", body, idempotency_key))
 
-    def restore_in_place(
+    def restore(
         self,
         backup: str | None = None,
         *,
@@ -100,18 +112,5 @@ class StorageMethods(GraphBase):
         done = self._post(
             "restore", given(body | {"at": None if at is None else view(at)}), idempotency_key
         )
-        self.name = done["name"]
+        self._name = self._graph._name = done["name"]
         return build(RestoreReport, done["restored"])
-
-    def erase(
-        self, type: str, *node_key: str | int, idempotency_key: str | None = None
-    ) -> Operation:
-        """Erases a node and its relationships from all history and files, and outputs a report."""
-        body = {"type": type, "key": [str(part) for part in node_key]}
-        return operation_of(self._transport, self._post("erase", body, idempotency_key))
-
-    def delete(self, *, purge: bool = False, idempotency_key: str | None = None) -> Operation:
-        """Deletes the graph, for seven days reversibly. ``purge`` erases it from all files."""
-        query = {"purge": "true"} if purge else {}
-        call = Call("DELETE", self._path(), query, key=idempotency_key or new_key())
-        return operation_of(self._transport, self._transport.json(call))

@@ -1,4 +1,4 @@
-"""Releases, their lock, and schedules."""
+"""Releases and their lock."""
 
 from __future__ import annotations
 
@@ -7,15 +7,14 @@ from datetime import timedelta
 from ._graph_base import GraphBase
 from ._json import build
 from ._transport import Call, new_key
-from .automation import Lock, Schedules
-from .models import (
-    Release,
-)
-from .operation import Operation, operation_of
+from .automation import Lock
+from .models import Release
 
 
-class ReleaseMethods(GraphBase):
-    def release(self, branch: str = "main") -> Release:
+class Releases(GraphBase):
+    """The commits that readers of a graph see: :attr:`Graph.releases`."""
+
+    def get(self, branch: str = "main") -> Release:
         """What readers of a branch see."""
         return build(Release, self._get("release", branch=branch))
 
@@ -66,13 +65,4 @@ class ReleaseMethods(GraphBase):
 
     def lock(self, holder: str, lease: timedelta = timedelta(minutes=5)) -> Lock:
         """Takes the materialization lock. Then releases change only with its ``lock_token``."""
-        return Lock(self._transport, self.name, holder, lease)
-
-    @property
-    def schedules(self) -> Schedules:
-        """The actions that run regularly."""
-        return Schedules(self._transport, self.name)
-
-    def warm(self, *, idempotency_key: str | None = None) -> Operation:
-        """Reads the graph into memory, so that the first query does not have to."""
-        return operation_of(self._transport, self._post("warm", None, idempotency_key))
+        return Lock(self._transport, self._name, holder, lease)
