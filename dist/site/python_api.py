@@ -30,6 +30,7 @@ def pages(root):
     package = griffe.load("hedgerow", search_paths=[root / SOURCES], try_relative_path=False)
     exported = [package["_api"][name].final_target for name in package["_api"].exports]
     others = sorted(name for name in package.modules if not name.startswith("_") and name not in FIRST)
+    others.remove("aio")  # it repeats the other pages
     for name in FIRST + others:
         module = package.modules[name]
         # Classes such as Reviews are not exported, because only an attribute of a graph leads to them.

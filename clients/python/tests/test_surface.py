@@ -25,6 +25,7 @@ def definitions(pattern: str) -> dict[str, Definition]:
     return {
         each.name: each
         for file in sorted((ROOT / "clients/python/src/hedgerow").glob(pattern))
+        if file.name != "aio.py"  # aio.pyi is its snapshot
         for each in ast.parse(file.read_text(encoding="utf-8")).body
         if isinstance(each, Definition)
     }

@@ -10,6 +10,7 @@ from importlib import import_module as _import
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
+    from . import aio as aio
     from ._api import *  # noqa: F403
 else:
     # `open` starts the server first, and imports the rest of the package while it waits.
@@ -17,8 +18,8 @@ else:
 
     def __getattr__(name):
         # `from . import models` asks here too, while the modules of the API are half imported.
-        if name == "models":
-            return _import(".models", __name__)
+        if name in ("aio", "models"):
+            return _import(f".{name}", __name__)
         if name == "__all__" or not name.startswith("_"):
             api = _import("._api", __name__)
             globals().update({each: getattr(api, each) for each in ["__all__", *api.__all__]})

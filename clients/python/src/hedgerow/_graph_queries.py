@@ -4,13 +4,12 @@ from __future__ import annotations
 
 import os
 from collections.abc import Callable, Iterable, Mapping
-from contextlib import suppress
 from typing import Any, TypeVar
 
 from ._durations import timeout_milliseconds
 from ._graph_base import GraphBase, View, given, view
 from ._http import Response
-from ._transport import Call, new_key, path
+from ._transport import Call, new_key
 from .errors import HedgerowError
 from .result import Result, ResultStream
 from .search import SearchResult, search_result
@@ -25,7 +24,7 @@ class _QueryBody:
 
     def __init__(self, values: Mapping[str, Any]) -> None:
         self._values = values
-        self.id = ""
+        self.id = new_key()
 
     def __call__(self) -> dict[str, Any]:
         self.id = new_key()
@@ -176,14 +175,13 @@ class QueryMethods(GraphBase):
 
     def _result(self, call: Call) -> Result:
         def read(response: Response) -> Result:
-            with ResultStream(response, self._transport, call.key) as rows:
+            with ResultStream(response, self._transport, call) as rows:
                 return rows.result()
 
         try:
             return self._transport.send(call, read)
         except KeyboardInterrupt:
-            with suppress(HedgerowError):
-                self._transport.json(Call("DELETE", path("running-queries", call.body.id)))
+            self._transport.cancel(call)
             raise
         except HedgerowError as error:
             if error.code == "request_too_large":
@@ -204,7 +202,7 @@ class QueryMethods(GraphBase):
         """
         call = self._query(("query",), {"cypher": cypher}, parameters, at, timeout, None)
         return self._transport.send(
-            call, lambda response: ResultStream(response, self._transport, call.key)
+            call, lambda response: ResultStream(response, self._transport, call)
         )
 
     def search(
@@ -247,7 +245,7 @@ class QueryMethods(GraphBase):
             "waitForVectors": wait_for_vectors,
             "timeoutMs": timeout_milliseconds(timeout),
         }
-        call = Call("POST", self._path("search"), {"values": "typed"}, given(body), key=new_key())
+        call = Call("POST", self._path("search"), {"values": "typed"}, given(body))
         return search_result(self._transport.json(call))
 
     def _query(
@@ -265,11 +263,13 @@ class QueryMethods(GraphBase):
             "timeoutMs": None if timeout is None else timeout_milliseconds(timeout),
             **fields,
         }
+        attempts = _QueryBody(given(body))
         return Call(
             "POST",
             self._path(*route),
             {"values": "packed"},
-            _QueryBody({name: value for name, value in body.items() if value is not None}),
+            attempts,
             accept="application/x-ndjson",
             key=key or new_key(),
+            running=lambda: f"/v1/running-queries/{attempts.id}",
         )

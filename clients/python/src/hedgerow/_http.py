@@ -11,6 +11,7 @@ from contextlib import suppress
 from typing import IO, TYPE_CHECKING
 from urllib.parse import urlsplit
 
+from ._cancellation import Cancellation, shut_down
 from ._platform import is_readable
 from .errors import InvalidRequestError
 
@@ -151,6 +152,7 @@ class Connections:
     def __init__(self, url: str, tls: ssl.SSLContext | None) -> None:
         self._idle: deque[socket.socket] = deque()
         self._open: set[socket.socket] = set()
+        self._cancellations: dict[socket.socket, Cancellation] = {}
         parts = urlsplit(url)
         self.url = url
         self._tls = tls if parts.scheme == "https" else None
@@ -188,6 +190,9 @@ class Connections:
                 fix="use printable ASCII in tokens, keys and paths",
             )
         connection = self._kept() or self._connect(timeout or _CONNECT_MAX)
+        if cancellation := Cancellation.current():
+            self._cancellations[connection] = cancellation
+            cancellation.use(connection)
         try:
             if connection.gettimeout() != timeout:
                 connection.settimeout(timeout)
@@ -231,6 +236,8 @@ class Connections:
         return connection
 
     def release(self, connection: socket.socket, is_reusable: bool) -> None:
+        if cancellation := self._cancellations.pop(connection, None):
+            cancellation.use(None)
         if is_reusable and connection in self._open and len(self._idle) < _IDLE_MAX:
             self._idle.append(connection)
         else:
@@ -240,9 +247,7 @@ class Connections:
     def abort(self) -> None:
         """Fails all requests that wait for the server."""
         for connection in self._open.copy():
-            # the method of a socket with TLS would change state that the reader uses
-            with suppress(OSError):
-                socket.socket.shutdown(connection, socket.SHUT_RDWR)
+            shut_down(connection)
 
     def close(self) -> None:
         """A response that is being read keeps its connection until it is closed."""

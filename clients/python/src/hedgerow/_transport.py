@@ -10,14 +10,15 @@ import warnings
 import weakref
 import zipfile
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from contextlib import closing
+from contextlib import closing, suppress
 from dataclasses import dataclass, field, replace
-from functools import lru_cache
+from functools import lru_cache, partial
 from pathlib import Path
 from typing import IO, Any, TypeVar
 from urllib.parse import quote
 
 from ._address import Address
+from ._cancellation import Cancellation
 from ._health import checked
 from ._http import (
     Body,
@@ -30,7 +31,14 @@ from ._http import (
 )
 from ._login import Login, explained
 from ._tls import context
-from .errors import HedgerowError, InvalidRequestError, ServerError, UnavailableError, error_of
+from .errors import (
+    CancelledError,
+    HedgerowError,
+    InvalidRequestError,
+    ServerError,
+    UnavailableError,
+    error_of,
+)
 
 T = TypeVar("T")
 
@@ -66,6 +74,7 @@ class Call:
         key: The idempotency key of a write. ``None`` for a read.
         is_idempotent: Whether it is a write that can be repeated without a key.
         token: Sent instead of the token of the connection.
+        running: Returns the path whose deletion ends the last attempt on the server.
     """
 
     method: str
@@ -80,6 +89,7 @@ class Call:
     lock_token: str | None = field(default=None, repr=False)
     is_idempotent: bool = False
     token: str | None = field(default=None, repr=False)
+    running: Callable[[], str] | None = None
 
     @property
     def is_write(self) -> bool:
@@ -138,6 +148,13 @@ class Transport:
 
         return self.send(call, read)
 
+    def cancel(self, call: Call) -> None:
+        """Tries once to end a call on the server."""
+        if call.running:
+            url = self.address.urls[self._server % len(self.address.urls)]
+            with suppress(HedgerowError, ConnectionLostError):
+                self._send_once(url, Call("DELETE", call.running())).read()
+
     def send(self, call: Call, read: Callable[[Response], T]) -> T:
         """Sends the call and reads the response.
 
@@ -149,8 +166,13 @@ class Transport:
         tried = 0
         arrived = was_lost = False
         unknown: HedgerowError | None = None  # of a write that may have had an effect
+        cancellation = Cancellation.current()
         while True:
             tried += 1
+            if cancellation and not self._is_admitted(
+                cancellation, call, tried > 1 and not unknown
+            ):
+                raise unknown or CancelledError("The call was cancelled", code="cancelled")
             if self._locate:
                 try:
                     self.address = self._locate(was_lost)
@@ -166,7 +188,10 @@ class Transport:
                 if not 200 <= response.status < 300:
                     with closing(response):
                         raise explained(_problem(response, call), self.address.tokens)
-                return read(response)
+                result = read(response)
+                if cancellation and call.is_write:
+                    cancellation.has_effect = True
+                return result
             except (ConnectionLostError, IncompleteResponseError) as error:
                 refused = isinstance(error, NotConnectedError)
                 arrived = arrived or not refused
@@ -191,8 +216,18 @@ class Transport:
             if now >= deadline:
                 raise unknown or failure
             if tried % len(self.address.urls) == 0:  # else another server may answer at once
-                time.sleep(min(pause, max(0.0, deadline - now)))
+                sleep = cancellation.aborted.wait if cancellation else time.sleep
+                sleep(min(pause, max(0.0, deadline - now)))
                 pause = min(2 * pause, _LONGEST_PAUSE)
+
+    def _is_admitted(self, cancellation: Cancellation, call: Call, is_new_attempt: bool) -> bool:
+        """A cancelled call is repeated only to learn its outcome, and may still roll back."""
+        if call.method == "DELETE" and not call.is_write:
+            return not cancellation.aborted.is_set()
+        stop = partial(self.cancel, call) if call.running else None
+        return not (is_new_attempt and cancellation.is_requested) and cancellation.admits(
+            call.is_write, call.key, stop
+        )
 
     def _send_once(self, url: str, call: Call) -> Response:
         """Without another server, a call waits for this one even if it is stopped."""

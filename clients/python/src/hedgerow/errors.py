@@ -18,7 +18,8 @@ class HedgerowError(Exception):
         message: What failed, for which object.
         fix: What to do. Empty if the message says it.
         took_effect: ``False`` if nothing was changed. ``None`` if this is unknown: repeat the call
-            with the same ``idempotency_key`` to learn it.
+            with the same ``idempotency_key`` to learn it. ``True`` if a query with
+            ``IN TRANSACTIONS`` has committed some batches.
         idempotency_key: The idempotency key of the call, if it was a write.
         status: The HTTP status. 0 if there was no answer.
         violations: Each offending place of the input.
@@ -178,7 +179,7 @@ def error_of(problem: Mapping[str, Any], *, write: bool, key: str | None) -> Hed
         str(problem.get("detail") or problem.get("title") or "The server gave no reason"),
         code=code,
         fix="" if context.get("credential") == "password" else _FIXES.get(code, ""),
-        took_effect=None if write and code in _UNKNOWN else False,
+        took_effect=None if write and code in _UNKNOWN else "committedUpTo" in context,
         idempotency_key=key,
         status=status,
         violations=build(tuple[Violation, ...], problem.get("violations", [])),

@@ -15,7 +15,7 @@ from . import _drawing, _frames, _networkx
 from ._columns import Column, decoded, joined, values
 from ._display import count_text, html_table, text_table
 from ._http import ConnectionLostError, Response
-from ._transport import IncompleteResponseError, Transport, json_lines
+from ._transport import Call, IncompleteResponseError, Transport, json_lines
 from .errors import InvalidRequestError, error_of
 from .models import Counts, counts_text
 
@@ -220,11 +220,11 @@ class ResultStream(Iterator[Row]):
         commit: The commit that the query reads.
     """
 
-    def __init__(self, response: Response, transport: Transport, key: str | None) -> None:
+    def __init__(self, response: Response, transport: Transport, call: Call) -> None:
         self._response = response
         self._transport = transport  # which would close its connections without a reference
         self._lines = json_lines(response)
-        self._key = key
+        self._call = call
         self._summary: dict[str, Any] | None = None
         header = self._next()["header"]
         self.columns: tuple[str, ...] = tuple(map(_NAME, header["columns"]))
@@ -240,13 +240,13 @@ class ResultStream(Iterator[Row]):
         try:
             line = next(self._lines)
         except (StopIteration, ValueError, ConnectionLostError) as error:
-            self.close()
+            self._response.close()
             raise IncompleteResponseError("the result") from error
         if isinstance(line, dict) and "problem" in line:
-            self.close()
+            self._response.close()
             # A write has ended before its response begins, so what times out here only reads.
-            is_write = self._key is not None and line["problem"].get("code") != "deadline_exceeded"
-            raise error_of(line["problem"], write=is_write, key=self._key)
+            is_write = self._call.is_write and line["problem"].get("code") != "deadline_exceeded"
+            raise error_of(line["problem"], write=is_write, key=self._call.key)
         return line
 
     def _has_rows(self) -> bool:
@@ -267,7 +267,7 @@ class ResultStream(Iterator[Row]):
             # only a response that was read to its end leaves its connection for the next call
             with suppress(ValueError, ConnectionLostError):
                 next(self._lines, None)
-            self.close()
+            self._response.close()
         return self._taken < self._size
 
     def __next__(self) -> Row:
@@ -321,7 +321,10 @@ class ResultStream(Iterator[Row]):
 
     def close(self) -> None:
         """Ends the query if it still runs."""
+        is_running = not self._response.is_closed
         self._response.close()
+        if is_running:  # the server would notice the closed connection only with its next row
+            self._transport.cancel(self._call)
 
     def __enter__(self) -> ResultStream:
         return self

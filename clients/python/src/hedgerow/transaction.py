@@ -14,7 +14,13 @@ from typing import Any, TypeVar
 from ._durations import timeout_milliseconds
 from ._http import Response
 from ._transport import Call, Transport, path
-from .errors import ConflictError, HedgerowError, InvalidRequestError, UnavailableError
+from .errors import (
+    CancelledError,
+    ConflictError,
+    HedgerowError,
+    InvalidRequestError,
+    UnavailableError,
+)
 from .result import Result, ResultStream
 from .stored import encode_parameters
 
@@ -75,7 +81,7 @@ class Transaction:
         self._statements += 1
 
         def read(response: Response) -> Result:
-            with ResultStream(response, self._transport, None) as rows:
+            with ResultStream(response, self._transport, call) as rows:
                 return rows.result()
 
         try:
@@ -86,6 +92,7 @@ class Transaction:
                 body["timeoutMs"] = timeout_milliseconds(timeout)
             address, form = f"{self._path}/statements", {"values": "packed"}
             call = Call("POST", address, form, body, accept="application/x-ndjson")
+            call.running = lambda: self._path
             return self._transport.send(call, read)
         except BaseException as error:
             self._failure = error
@@ -142,6 +149,11 @@ class Transaction:
             self._stop_renewing()
             self._roll_back()
 
+    def _cancel(self) -> None:
+        """Rolls back after a statement whose caller has not received its result."""
+        self._failure = CancelledError("The statement was cancelled", code="cancelled")
+        self.rollback()
+
     def _roll_back(self) -> None:
         with suppress(HedgerowError):  # then its lease ends
             self._transport.json(Call("DELETE", self._path))
@@ -184,22 +196,35 @@ def _renew(transport: Transport, address: str, lease: float, ended: threading.Ev
                 return  # the next statement learns why
 
 
+class Retries:
+    """The pauses between the attempts of a transaction: exponential backoff with full jitter."""
+
+    def __init__(self, seconds: float) -> None:
+        self._seconds = seconds
+        self._deadline: float | None = None
+        self._longest = _FIRST_PAUSE
+
+    def pause_after(self, error: ConflictError, transaction: Transaction) -> float:
+        """The seconds until the next attempt. Raises the error if there is none."""
+        self._deadline = self._deadline or time.monotonic() + self._seconds
+        # The work can have met the conflict of another transaction, also after its own commit.
+        is_own = error is transaction._failure
+        if error.code not in _TRANSIENT or not is_own or time.monotonic() >= self._deadline:
+            raise error
+        longest, self._longest = self._longest, min(2 * self._longest, _LONGEST_PAUSE)
+        return random.uniform(0, longest)
+
+
 def run_retrying(
     begin: Callable[[], Transaction], work: Callable[[Transaction], T], seconds: float
 ) -> T:
-    """Runs work in transactions until one commits, with exponential backoff and full jitter."""
-    deadline: float | None = None
-    pause = _FIRST_PAUSE
+    """Runs work in transactions until one commits."""
+    retries = Retries(seconds)
     while True:
         transaction = begin()
         try:
             with transaction:
                 return work(transaction)
         except ConflictError as error:
-            deadline = deadline or time.monotonic() + seconds
-            # The work can have met the conflict of another transaction, also after its own commit.
-            is_own = error is transaction._failure
-            if error.code not in _TRANSIENT or not is_own or time.monotonic() >= deadline:
-                raise
-        time.sleep(random.uniform(0, pause))
-        pause = min(2 * pause, _LONGEST_PAUSE)
+            pause = retries.pause_after(error, transaction)
+        time.sleep(pause)
