@@ -9,10 +9,13 @@ import dev.hedgerow.graph.WriteOutcome.Committed;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Reason;
 import dev.hedgerow.query.GraphTransaction.Behavior;
 import dev.hedgerow.query.transaction.Workspace;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -53,14 +56,26 @@ final class Batches implements PreparedQuery.Transactions {
         try {
             return runAll();
         } catch (HedgerowException e) {
-            if (e.failure() != Failure.MOVED || committed.isEmpty()) {
+            if (committed.isEmpty()) {
                 throw e;
             }
             // MOVED would make a router or a driver repeat the committed batches.
-            throw HedgerowException.causedBy(
-                    e,
-                    Failure.WRONG_STATE,
-                    "The graph has moved or was hibernated between two batches. Run the query for the remaining rows.");
+            HedgerowException shown =
+                    e.failure() == Failure.MOVED
+                            ? HedgerowException.of(
+                                    Failure.WRONG_STATE,
+                                    "The graph has moved or was hibernated between two batches. Run the query for the remaining rows.")
+                            : e;
+            var context = new LinkedHashMap<>(shown.context());
+            context.put(Reason.COMMITTED_UP_TO.key(), committed.get().commit().toString());
+            var partial =
+                    HedgerowException.refused(
+                            shown.failure(),
+                            Objects.requireNonNull(shown.getMessage()),
+                            context,
+                            shown.violations());
+            partial.initCause(e);
+            throw partial;
         }
     }
 
