@@ -130,6 +130,11 @@ def db(server: Server) -> Iterator[hedgerow.Client]:
         yield client
 
 
+@pytest.fixture
+def anyio_backend() -> str:
+    return "asyncio"
+
+
 _NUMBERS = itertools.count()
 
 

@@ -27,11 +27,6 @@ ENDLESS = "UNWIND range(1, 1000000) AS i UNWIND range(1, 1000000) AS j WITH max(
 
 
 @pytest.fixture
-def anyio_backend() -> str:
-    return "asyncio"
-
-
-@pytest.fixture
 async def client(server: Server) -> AsyncIterator[aio.Client]:
     async with aio.connect(server.url) as connected:
         yield connected

@@ -5,6 +5,11 @@ from __future__ import annotations
 import ast
 import doctest
 import json
+import os
+import re
+import subprocess
+import sys
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -44,6 +49,19 @@ def test_guide_and_its_reference(
     names: dict[str, Any] = {}
     assert _run(ROOT / "docs/how-to/clients/python.md", names) > 20
     assert _run(ROOT / "docs/reference/python-client.md", names) > 40
+
+
+def test_asyncio_guide(tmp_path: Path) -> None:
+    """Each program has the output that follows it, and the right types."""
+    page = (ROOT / "docs/how-to/clients/asyncio.md").read_text("utf-8")
+    program = tmp_path / "guide.py"
+    for code, output in re.findall(r"```python\n(.*?)```\n\n```text\n(.*?)```", page, re.S):
+        program.write_text(code, "utf-8")
+        environment = {**os.environ, "HEDGEROW_DISTRIBUTION": str(DISTRIBUTION)}
+        run = partial(subprocess.check_output, cwd=tmp_path, env=environment, text=True)
+        assert run([sys.executable, program]) == output
+        run([sys.executable, "-m", "mypy", "--strict", "--cache-dir", "cache", program])
+    assert program.exists()
 
 
 def test_notebook(monkeypatch: pytest.MonkeyPatch) -> None:

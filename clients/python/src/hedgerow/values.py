@@ -331,6 +331,8 @@ def encode(value: Any) -> Any:
         case None | bool() | int() | str():
             return value
         case float():
+            if value == 0 and math.copysign(1, value) < 0:  # the server reads a decimal number
+                return {"$float": "-0.0"}
             return value if math.isfinite(value) else {"$float": _float_text(value)}
         case Decimal():
             return {"$decimal": str(value)}
