@@ -22,6 +22,7 @@ WITHOUT_METHOD = {
     "`branches` has the parent of each branch": "showBranchTree",
     "only `hedgerow import` writes skipped rows to a file": "skippedImportRows",
     "for the commands that serve an agent": "brief checkMerge",
+    "the transport sends it when a query is cancelled or left": "cancelRunningQuery",
     "for servers that join a cluster": "joinCluster",
     "for the server of a clone, when `push` is called": "receivePush",
     "an operator's task, which has a command": """
