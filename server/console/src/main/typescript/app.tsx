@@ -1,11 +1,11 @@
 /** The console: the frame, the view of the current place, and what can lie above it. */
 import { Component, type ReactNode, Suspense, lazy, useEffect } from "react";
+import { HedgerowError, NoAnswer } from "hedgerow-client/http";
 import { useConnection } from "./base/connection";
 import { useCaller } from "./base/data";
 import { showGraph } from "./base/live";
 import { Button, Failure, Link, Placeholder } from "./base/parts";
 import { type Place, usePlace } from "./base/place";
-import { NoAnswer, Problem } from "./base/request";
 import { Frame, Page } from "./frame";
 import { Overlays } from "./overlays";
 import { SignIn } from "./signin";
@@ -142,7 +142,7 @@ export function App() {
     useEffect(() => showGraph(graph), [graph]);
 
     if (!caller.data) {
-        if (caller.error instanceof Problem && caller.error.status === 401) {
+        if (caller.error instanceof HedgerowError && caller.error.status === 401) {
             return <SignIn />;
         }
         const failed = caller.error && !(caller.error instanceof NoAnswer);

@@ -17,7 +17,7 @@ import {
     Table2,
     Workflow,
 } from "lucide-react";
-import type { Self } from "./base/api";
+import type { Self } from "hedgerow-client/api";
 import { useConnection } from "./base/connection";
 import { client, useGraphs, useOperations } from "./base/data";
 import { ago } from "./base/format";

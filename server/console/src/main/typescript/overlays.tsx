@@ -15,7 +15,7 @@ import {
     Table2,
     Workflow,
 } from "lucide-react";
-import type { StoredQuery, Schema } from "./base/api";
+import type { StoredQuery, Schema } from "hedgerow-client/api";
 import { useStoredQueries, useGraphs, useSchema } from "./base/data";
 import { Button, TypeName } from "./base/parts";
 import { type Choice, Picker } from "./base/picker";

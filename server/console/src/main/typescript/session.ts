@@ -1,5 +1,5 @@
 /** The session of this browser. The page itself keeps no code, and only half of a token. */
-import type { Session, SignIn } from "./base/api";
+import type { Session, SignIn } from "hedgerow-client/api";
 import { setSignedOut } from "./base/connection";
 import { client } from "./base/data";
 import { showGraph } from "./base/live";

@@ -2,7 +2,7 @@
 import { type FormEvent, useEffect, useRef, useState } from "react";
 import { useQuery } from "@tanstack/react-query";
 import { KeyRound, LogIn } from "lucide-react";
-import type { SignInOptions } from "./base/api";
+import type { SignInOptions } from "hedgerow-client/api";
 import { get } from "./base/data";
 import { Button, Failure } from "./base/parts";
 import { Logo } from "./logo";

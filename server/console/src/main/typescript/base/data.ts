@@ -1,9 +1,20 @@
 /** What the views read from the server. Old data stays visible until new data arrives. */
 import { QueryClient, keepPreviousData, useInfiniteQuery, useQuery } from "@tanstack/react-query";
-import type { Branch, BranchTree, Commit, Graph, StoredQuery, OperationPage, Schema, Self, TagPage } from "./api";
+import type {
+    Branch,
+    BranchTree,
+    Commit,
+    Graph,
+    StoredQuery,
+    OperationPage,
+    Schema,
+    Self,
+    TagPage,
+} from "hedgerow-client/api";
+import { NoAnswer } from "hedgerow-client/http";
 import { onReturn } from "./connection";
 import { isLive, listen, refreshMs } from "./live";
-import { NoAnswer, request } from "./request";
+import { request } from "./request";
 import type { NodeCell } from "./values";
 
 const RETRIES = 3;

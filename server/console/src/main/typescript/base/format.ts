@@ -1,4 +1,4 @@
-import type { Counts } from "./api";
+import type { Counts } from "hedgerow-client/api";
 /** Numbers, times and counts as text. */
 
 const whole = new Intl.NumberFormat("en");

@@ -1,9 +1,9 @@
 /** Small parts that all views use. */
 import { type ButtonHTMLAttributes, type MouseEvent, type ReactNode, useEffect, useState } from "react";
 import { Check, CircleAlert, Copy } from "lucide-react";
+import { HedgerowError, NoAnswer } from "hedgerow-client/http";
 import { ago, moment } from "./format";
 import { type Place, address, go } from "./place";
-import { NoAnswer, Problem } from "./request";
 
 /** A link to a place of the console. New tabs and copied addresses work as usual. */
 export function Link({
@@ -118,7 +118,7 @@ export const Placeholder = ({ lines = 4 }: { lines?: number }) => (
 type FailureOptions = { error: Error; place?: ReactNode; retry?: () => void; children?: ReactNode };
 
 export function Failure({ error, retry, place, children }: FailureOptions) {
-    const violations = error instanceof Problem ? error.violations : [];
+    const violations = error instanceof HedgerowError ? error.violations : [];
     const details = violations.filter((each) => !error.message.includes(each.problem));
     return (
         <div className="failure" role="alert">

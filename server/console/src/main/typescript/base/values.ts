@@ -1,4 +1,4 @@
-import type { Change, Json, Schema } from "./api";
+import type { Change, Json, Schema } from "hedgerow-client/api";
 /**
  * Values of query results. The server names the types that JSON does not have: `{"$date": "2026-01-31"}`. So a map of the
  * graph is never taken for a node.

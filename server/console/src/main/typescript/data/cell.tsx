@@ -1,6 +1,6 @@
 /** One value of the grid: how it is shown, typed, and settled if others have changed it. */
 import { type KeyboardEvent, useRef, useState } from "react";
-import type { Json, Property } from "../base/api";
+import type { Json, Property } from "hedgerow-client/api";
 import { Brief } from "../query/vector";
 import { choices, editable, isNumber, problem } from "./values";
 

@@ -3,9 +3,10 @@
  * restart of the server nor the end of a session loses what was typed.
  */
 import { useSyncExternalStore } from "react";
-import type { Branch, Json, Property, Schema } from "../base/api";
+import type { Branch, Json, Property, Schema } from "hedgerow-client/api";
+import { HedgerowError, NoAnswer, newKey } from "hedgerow-client/http";
 import { branchPath, get, graphPath } from "../base/data";
-import { NoAnswer, Problem, newKey, request } from "../base/request";
+import { request } from "../base/request";
 import { type Row, type RowType, columns, idOf, isEdge, propertiesOf, keyColumns, present } from "./rows";
 import { statement } from "./statement";
 import { written } from "./values";
@@ -203,7 +204,7 @@ async function compared(graph: string, commit: string, schema: Schema, edits: Ed
 const isOpen = (edit: Edit): boolean => edit.isGone === true || edit.theirs !== undefined;
 
 /** Puts the problems of a refused mutation at their cells. */
-function marked(schema: Schema, edits: Edit[], refused: Problem): Edit[] {
+function marked(schema: Schema, edits: Edit[], refused: HedgerowError): Edit[] {
     return edits.map((edit, index) => {
         const own = refused.violations.filter((each) => each.place === `ops:${index + 1}`);
         const type = typeOf(schema, edit.type)!;
@@ -282,10 +283,10 @@ export async function commit(
             if (error instanceof NoAnswer) {
                 throw error;
             }
-            write(graph, branch, { edits: error instanceof Problem ? marked(schema, edits, error) : edits });
+            write(graph, branch, { edits: error instanceof HedgerowError ? marked(schema, edits, error) : edits });
             // The guards of a statement share their code, but only one that lost a race has a new head.
             const lostRace =
-                error instanceof Problem &&
+                error instanceof HedgerowError &&
                 (error.code === "precondition_failed" ||
                     (error.context.detail === "ProcedureCallFailed" && (await readHead()) !== head));
             if (!lostRace) {
@@ -302,7 +303,7 @@ async function repeated(graph: string, { key, body }: { key: string; body: Json 
         await send(graph, key, body);
         return true;
     } catch (error) {
-        if (error instanceof Problem && error.status < 500 && error.status !== 401) {
+        if (error instanceof HedgerowError && error.status < 500 && error.status !== 401) {
             return false;
         }
         throw error;

@@ -1,7 +1,7 @@
 /** The rows of a type as a grid, in which each value can be changed. Keys do everything. */
 import { type KeyboardEvent, useRef, useState } from "react";
 import { ArrowDown, ArrowUp, SquareArrowOutUpRight, Trash2, Undo2 } from "lucide-react";
-import type { EdgeType, Json, Property, Schema } from "../base/api";
+import type { EdgeType, Json, Property, Schema } from "hedgerow-client/api";
 import { Link } from "../base/parts";
 import { type NodeCell, caption, keyText } from "../base/values";
 import { Choice, Editor, Shown, type Step } from "./cell";

@@ -1,6 +1,6 @@
 /** The rows of a type. The server filters, sorts and pages them. */
 import { useQuery } from "@tanstack/react-query";
-import type { EdgeType, Json, NodeType, Property, Schema } from "../base/api";
+import type { EdgeType, Json, NodeType, Property, Schema } from "hedgerow-client/api";
 import { type EdgeCell, type NodeCell, captionProperty, cell } from "../base/values";
 import { edgePattern, name } from "../query/names";
 import { ask } from "../query/run";

@@ -5,7 +5,7 @@
  * A query has no `ifHead`. Instead the statement fails if a value that it overwrites differs from the one at the commit
  * that the edits were compared with.
  */
-import type { EdgeType, Json, Schema } from "../base/api";
+import type { EdgeType, Json, Schema } from "hedgerow-client/api";
 import { name } from "../query/names";
 import { ask } from "../query/run";
 import type { Edit } from "./edits";

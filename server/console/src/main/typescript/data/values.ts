@@ -1,5 +1,5 @@
 /** What the user types for a property: its check, its JSON and its meaning as a filter. */
-import type { Json, Property } from "../base/api";
+import type { Json, Property } from "hedgerow-client/api";
 import { cell, text } from "../base/values";
 import { name } from "../query/names";
 

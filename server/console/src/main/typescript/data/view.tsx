@@ -2,7 +2,7 @@
 import { useEffect, useRef, useState } from "react";
 import { useMutation } from "@tanstack/react-query";
 import { ChevronLeft, ChevronRight, GitCommitHorizontal, GitPullRequestArrow, Plus, Table2 } from "lucide-react";
-import type { Branch, Schema } from "../base/api";
+import type { Branch, Schema } from "hedgerow-client/api";
 import { client, graphPath, useBranch, useCaller, useGraph, useSchema } from "../base/data";
 import { count, plural } from "../base/format";
 import { Button, Failure, Link, Loaded, Placeholder, TypeName } from "../base/parts";

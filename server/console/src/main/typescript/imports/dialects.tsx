@@ -1,6 +1,6 @@
 /** How each file is written. It is there without a proposal too, because a wrong encoding prevents one. */
 import type { ReactNode } from "react";
-import type { FileChoice } from "../base/api";
+import type { FileChoice } from "hedgerow-client/api";
 
 type Setting = "encoding" | "separator" | "header" | "dateOrder" | "skipBadRows";
 

@@ -1,5 +1,5 @@
 /** What files that describe a graph become. There is nothing to decide. */
-import type { ProposedGraph } from "../base/api";
+import type { ProposedGraph } from "hedgerow-client/api";
 import { count, plural } from "../base/format";
 import { Chip } from "../base/parts";
 

@@ -1,5 +1,5 @@
 /** The merge of files with a graph that exists: its preview, and the resolutions about its conflicts. */
-import type { LoadImport, LoadedImport, ReviewConflict } from "../base/api";
+import type { LoadImport, LoadedImport, ReviewConflict } from "hedgerow-client/api";
 import { count, plural } from "../base/format";
 
 /** What happens to manual edits, by the text of its menu entry. */

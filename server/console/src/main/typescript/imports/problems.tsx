@@ -1,6 +1,6 @@
 /** Rows that cannot be loaded as they are, and the decision that changes what happens to them. */
 import { CircleAlert } from "lucide-react";
-import type { RowProblem } from "../base/api";
+import type { RowProblem } from "hedgerow-client/api";
 import { count, plural } from "../base/format";
 import { Button } from "../base/parts";
 import type { Choices } from "./run";

@@ -1,6 +1,6 @@
 /** The questions of the server about files that differ from earlier releases, and the answers so far. */
 import { CircleHelp } from "lucide-react";
-import type { ImportAnswer, ImportQuestion } from "../base/api";
+import type { ImportAnswer, ImportQuestion } from "hedgerow-client/api";
 import { Button } from "../base/parts";
 import type { Choices } from "./run";
 

@@ -2,10 +2,12 @@
  * An import of files. The server keeps what it has received for a while; this page keeps the files, and sends them again
  * to a server that does not have them.
  */
-import type { FileChoice, ImportChoices, ImportProposal, LoadImport, LoadedImport } from "../base/api";
+import type { FileChoice, ImportChoices, ImportProposal, LoadImport, LoadedImport } from "hedgerow-client/api";
+import { HedgerowError, NoAnswer, newKey } from "hedgerow-client/http";
+import { lineGroups } from "hedgerow-client/lines";
 import { count } from "../base/format";
 import { answered, lost, setSignedOut } from "../base/connection";
-import { NoAnswer, Problem, newKey, request, send } from "../base/request";
+import { request, send } from "../base/request";
 import { sessionHeader } from "../base/secret";
 
 /** What the user decides instead of the server. */
@@ -41,7 +43,7 @@ function upload(path: string, file: File, onProgress: (bytes: number) => void, s
                 return;
             }
             setSignedOut(call.status === 401);
-            reject(new Problem(call.status, (call.response ?? {}) as Record<string, unknown>));
+            reject(new HedgerowError(call.status, (call.response ?? {}) as Record<string, unknown>));
         };
         call.open("PUT", path);
         call.responseType = "json";
@@ -52,21 +54,21 @@ function upload(path: string, file: File, onProgress: (bytes: number) => void, s
 }
 
 /** The last event of a stream with progress. */
-async function result<T>(response: Response, onProgress: (event: Progress & { unit: string }) => void): Promise<T> {
-    const reader = response.body!.pipeThrough(new TextDecoderStream()).getReader();
-    let rest = "";
-    for (;;) {
-        const { done, value } = await reader.read();
-        if (done) {
-            throw new NoAnswer();
-        }
-        const events = (rest + value).split("\n\n");
-        rest = events.pop()!;
-        for (const event of events) {
-            const name = /^event: (.*)$/m.exec(event)?.[1];
-            const data = JSON.parse(/^data: (.*)$/m.exec(event)?.[1] ?? "null");
+async function result<T>(
+    response: Response,
+    signal: AbortSignal,
+    onProgress: (event: Progress & { unit: string }) => void,
+): Promise<T> {
+    let name = "";
+    for await (const lines of lineGroups(response, signal)) {
+        for (const line of lines) {
+            name = /^event: (.*)/.exec(line)?.[1] ?? name;
+            if (!line.startsWith("data: ")) {
+                continue;
+            }
+            const data = JSON.parse(line.slice(6));
             if (name === "problem") {
-                throw new Problem(Number(data.status), data);
+                throw new HedgerowError(Number(data.status), data);
             }
             if (name === "progress") {
                 onProgress(data);
@@ -75,6 +77,7 @@ async function result<T>(response: Response, onProgress: (event: Progress & { un
             }
         }
     }
+    throw new NoAnswer();
 }
 
 export class ImportRun {
@@ -116,7 +119,7 @@ export class ImportRun {
             try {
                 return await work();
             } catch (error) {
-                if (!(error instanceof Problem && error.code === "not_found")) {
+                if (!(error instanceof HedgerowError && error.code === "not_found")) {
                     throw error;
                 }
             }
@@ -134,7 +137,7 @@ export class ImportRun {
                     accept: "text/event-stream",
                     signal,
                 });
-                return result<ImportProposal>(response, ({ unit, done, total }) =>
+                return result<ImportProposal>(response, signal, ({ unit, done, total }) =>
                     onProgress({ text: `Reading ${unit}`, done, total }),
                 );
             },
@@ -161,14 +164,14 @@ export class ImportRun {
                 accept: "text/event-stream",
                 signal,
             });
-            return result<LoadedImport>(response, ({ done, total, unit, text }) =>
+            return result<LoadedImport>(response, signal, ({ done, total, unit, text }) =>
                 onProgress({ text: action, done, total, step: unit, detail: `${count(done)} ${unit}, ${text}` }),
             );
         };
         try {
             return await load();
         } catch (error) {
-            if (!(error instanceof Problem && error.code === "not_found")) {
+            if (!(error instanceof HedgerowError && error.code === "not_found")) {
                 throw error;
             }
         }

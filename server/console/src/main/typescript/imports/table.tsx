@@ -1,7 +1,7 @@
 /** One table of the files: what its rows and columns become, above its first rows. */
 import { useState } from "react";
 import { ArrowRight, KeyRound } from "lucide-react";
-import type { ColumnChoice, FileChoice, NodeType, ProposedTable } from "../base/api";
+import type { ColumnChoice, FileChoice, NodeType, ProposedTable } from "hedgerow-client/api";
 import { count } from "../base/format";
 import { Segments, TypeName } from "../base/parts";
 

@@ -1,12 +1,12 @@
 /** Files on their way into a graph: the proposal of the server, the corrections of the user, and the load. */
 import { useEffect, useRef, useState } from "react";
 import { Check } from "lucide-react";
-import type { ReviewResolution, ImportProposal, LoadImport, LoadedImport, ReviewConflict } from "../base/api";
+import type { ReviewResolution, ImportProposal, LoadImport, LoadedImport, ReviewConflict } from "hedgerow-client/api";
+import { HedgerowError } from "hedgerow-client/http";
 import { client, useGraphs, useSchema } from "../base/data";
 import { count, plural } from "../base/format";
 import { Button, Failure, Placeholder } from "../base/parts";
 import { go } from "../base/place";
-import { Problem } from "../base/request";
 import { hue } from "../base/values";
 import { Page } from "../frame";
 import { openQueries } from "../query/tabs";
@@ -131,7 +131,7 @@ function useImport(files: File[], graph: string | undefined, policy: Policy) {
             const body = { ...options, ...POLICIES[policy], resolutions: resolutions(decided) };
             return await run.current!.load(choices, body, rows, setProgress, signal);
         } catch (failure) {
-            if (!(failure instanceof Problem) || failure.conflicts.length === 0) {
+            if (!(failure instanceof HedgerowError) || failure.conflicts.length === 0) {
                 throw failure;
             }
             const open = new Set(failure.conflicts.map((each) => each.id));
@@ -201,7 +201,7 @@ function Import({ files, graph }: { files: File[]; graph: string | undefined }) 
     const problems =
         proposal?.problems.filter((each) => each.kind !== "CREATED_NODE" || targets.includes(each.type)) ?? [];
 
-    const questions = error instanceof Problem ? error.questions : [];
+    const questions = error instanceof HedgerowError ? error.questions : [];
 
     const load = async () => {
         setLoading(true);

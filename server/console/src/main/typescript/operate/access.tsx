@@ -1,10 +1,11 @@
 /** Access tokens for the REST API and agents, and access keys for the DynamoDB API. */
 import { type ReactNode, useState } from "react";
 import { KeyRound, Trash2 } from "lucide-react";
-import type { AccessKey, Token } from "../base/api";
+import type { AccessKey, Token } from "hedgerow-client/api";
+import { newKey } from "hedgerow-client/http";
 import { client, useCaller } from "../base/data";
 import { Button, CopyButton, Failure, Link, Loaded, Time } from "../base/parts";
-import { newKey, request } from "../base/request";
+import { request } from "../base/request";
 import { Dialog } from "../dialog";
 import { Page } from "../frame";
 import { type Page as Next, useAction, usePages } from "./data";

@@ -1,6 +1,6 @@
 /** The schedules of a graph, and the webhooks, each with its last operation. */
 import { useQuery } from "@tanstack/react-query";
-import type { Operation, Schedule, Webhook } from "../base/api";
+import type { Operation, Schedule, Webhook } from "hedgerow-client/api";
 import { get, useCaller } from "../base/data";
 import { count } from "../base/format";
 import { refreshMs } from "../base/live";

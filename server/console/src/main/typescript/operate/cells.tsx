@@ -1,6 +1,6 @@
 /** The cells of the fleet with their load, and the graphs that move between them. */
 import { useQuery } from "@tanstack/react-query";
-import type { Cell, Cells } from "../base/api";
+import type { Cell, Cells } from "hedgerow-client/api";
 import { get } from "../base/data";
 import { count } from "../base/format";
 import { Button, Chip, Failure, Loaded } from "../base/parts";

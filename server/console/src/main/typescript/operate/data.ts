@@ -1,10 +1,11 @@
 /** What the server and its cluster do and have. */
 import { useState } from "react";
 import { useInfiniteQuery, useQuery } from "@tanstack/react-query";
-import type { GraphPage, Json, Operation } from "../base/api";
+import type { GraphPage, Json, Operation } from "hedgerow-client/api";
 import { after, client, get } from "../base/data";
 import { refreshMs } from "../base/live";
-import { request, requestOnce } from "../base/request";
+import { requestOnce } from "../base/once";
+import { request } from "../base/request";
 
 export interface Page {
     next?: string;

@@ -2,11 +2,11 @@
 import { useState } from "react";
 import { useQuery } from "@tanstack/react-query";
 import { Crown } from "lucide-react";
-import type { Group, InstancePage, Member, Range, Replica, VolumePage } from "../base/api";
+import type { Group, InstancePage, Member, Range, Replica, VolumePage } from "hedgerow-client/api";
+import { HedgerowError } from "hedgerow-client/http";
 import { get } from "../base/data";
 import { count, plural } from "../base/format";
 import { Button, Chip, Failure, Loaded, Time, type Tone } from "../base/parts";
-import { Problem } from "../base/request";
 import { Dialog } from "../dialog";
 import { Page } from "../frame";
 import { last } from "./automation";
@@ -51,7 +51,7 @@ function Transfer({ member, leader, onClose }: { member: Member; leader: Member 
     );
 }
 
-const runsAlone = (error: Error | null): boolean => error instanceof Problem && error.code === "wrong_state";
+const runsAlone = (error: Error | null): boolean => error instanceof HedgerowError && error.code === "wrong_state";
 
 const Role = ({ of: { role } }: { of: Pick<Member, "role"> }) =>
     role === "leader" ? (

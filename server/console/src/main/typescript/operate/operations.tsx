@@ -1,7 +1,7 @@
 /** What the server does in the background: the time of each step, why an operation waits or failed, and what helps. */
 import { useState } from "react";
 import { CircleStop, RotateCcw } from "lucide-react";
-import type { Operation } from "../base/api";
+import type { Operation } from "hedgerow-client/api";
 import { useGraphs, useOperations } from "../base/data";
 import { count, milliseconds, plural } from "../base/format";
 import { Button, Chip, Failure, Link, Loaded, Segments, Time, type Tone } from "../base/parts";

@@ -1,9 +1,9 @@
 /** The views of the server that the side bar and the search offer. */
 import { useQuery } from "@tanstack/react-query";
 import { Activity, Gauge, KeyRound, ScrollText, Server, Table } from "lucide-react";
-import type { AccessKey, Cells, Self, SignInOptions } from "../base/api";
+import type { AccessKey, Cells, Self, SignInOptions } from "hedgerow-client/api";
+import { HedgerowError } from "hedgerow-client/http";
 import { get, useCaller } from "../base/data";
-import { Problem } from "../base/request";
 import { dynamo } from "./data";
 
 /** Every server has the system tables, whose names begin with this. */
@@ -18,7 +18,7 @@ function useProbe(part: string, enabled: boolean, isUsed: (signal: AbortSignal) 
         enabled,
         staleTime: STALE_MS,
     });
-    return enabled && (data ?? (error instanceof Problem && error.status >= 500));
+    return enabled && (data ?? (error instanceof HedgerowError && error.status >= 500));
 }
 
 /** A user's `right` is the highest on any graph, so only the grants tell whether it covers the tenant. */

@@ -1,5 +1,5 @@
 /** The instances and volumes of the provider, with spares and snapshots. A fleet without one shows nothing. */
-import type { Provider } from "../base/api";
+import type { Provider } from "hedgerow-client/api";
 import { Chip } from "../base/parts";
 import { last, useList } from "./automation";
 import { DataTable } from "./table";

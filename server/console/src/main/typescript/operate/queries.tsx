@@ -2,7 +2,7 @@
 import { useState } from "react";
 import { useMutation, useQuery } from "@tanstack/react-query";
 import { ChevronRight } from "lucide-react";
-import type { RunningQueries, RunningQuery, SlowQuery } from "../base/api";
+import type { RunningQueries, RunningQuery, SlowQuery } from "hedgerow-client/api";
 import { count, milliseconds } from "../base/format";
 import { request } from "../base/request";
 import { Button, Chip, Failure, Link, Loaded, Segments, Time } from "../base/parts";

@@ -1,7 +1,7 @@
 /** Tables of the DynamoDB API: their keys, indexes and items. */
 import { type InfiniteData, useInfiniteQuery, useQuery } from "@tanstack/react-query";
 import { Table } from "lucide-react";
-import type { Json, Operation } from "../base/api";
+import type { Json, Operation } from "hedgerow-client/api";
 import { plural } from "../base/format";
 import { Chip, Command, Link, Loaded } from "../base/parts";
 import { Page } from "../frame";

@@ -1,10 +1,11 @@
 /** The users of the tenant with their policy, the caller's own grants, and the audit log. */
 import { useState } from "react";
 import { useInfiniteQuery, useQuery } from "@tanstack/react-query";
-import type { AccessPolicy, AuditPage, Grant, UserPage } from "../base/api";
+import type { AccessPolicy, AuditPage, Grant, UserPage } from "hedgerow-client/api";
+import { newKey } from "hedgerow-client/http";
 import { after, client, get } from "../base/data";
 import { Button, Failure, Loaded, Time } from "../base/parts";
-import { newKey, request } from "../base/request";
+import { request } from "../base/request";
 import { Page } from "../frame";
 import { usePages } from "./data";
 import { DataTable, More, SilentCells } from "./table";

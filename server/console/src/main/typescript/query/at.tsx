@@ -1,6 +1,6 @@
 /** Chooses the branch, commit or time that a view reads. */
 import { Clock, GitBranch, GitCommitHorizontal, GitCompareArrows } from "lucide-react";
-import type { Commit } from "../base/api";
+import type { Commit } from "hedgerow-client/api";
 import { useBranches, useCommits } from "../base/data";
 import { ago, moment as fullTime, short } from "../base/format";
 import { type Choice, PickerButton } from "../base/picker";

@@ -1,6 +1,6 @@
 /** Values of results as people read them. Text from data is never HTML. */
 import { Fragment, type ReactNode } from "react";
-import type { Json, Schema } from "../base/api";
+import type { Json, Schema } from "hedgerow-client/api";
 import { TypeName } from "../base/parts";
 import { type EdgeCell, type NodeCell, caption, cell, hue } from "../base/values";
 import { cellId, endIds } from "./graph";

@@ -1,6 +1,6 @@
 /** Completes labels, relationship types, properties, variables, functions and keywords. */
 import type { Completion, CompletionContext, CompletionResult } from "@codemirror/autocomplete";
-import type { EdgeType, NodeType, Schema } from "../base/api";
+import type { EdgeType, NodeType, Schema } from "hedgerow-client/api";
 import { count } from "../base/format";
 import { KEYWORDS } from "./cypher";
 import { name } from "./names";

@@ -1,7 +1,7 @@
 /** Colours of Cypher. Labels have the colour of their type, as in tables and drawings. */
 import { HighlightStyle, StreamLanguage, type StringStream, syntaxHighlighting } from "@codemirror/language";
 import { Tag, tags } from "@lezer/highlight";
-import type { Schema } from "../base/api";
+import type { Schema } from "hedgerow-client/api";
 import { HUES, hue } from "../base/values";
 
 export const KEYWORDS = (

@@ -1,7 +1,7 @@
 /** The properties, relationships and history of a node or relationship. */
 import type { ReactNode } from "react";
 import { useInfiniteQuery, useQuery } from "@tanstack/react-query";
-import type { Blame, Change, Json, NodeChange, NodeHistory, NodeType, Schema, ValueOrigin } from "../base/api";
+import type { Blame, Change, Json, NodeChange, NodeHistory, NodeType, Schema, ValueOrigin } from "hedgerow-client/api";
 import { count } from "../base/format";
 import { after, get, graphPath } from "../base/data";
 import { Button, Link, Loaded, Time, TypeName } from "../base/parts";

@@ -22,7 +22,7 @@ import {
     lineNumbers,
     placeholder,
 } from "@codemirror/view";
-import type { QueryCheck, Schema } from "../base/api";
+import type { QueryCheck, Schema } from "hedgerow-client/api";
 import { completion } from "./completion";
 import { colours, cypher } from "./cypher";
 

@@ -1,7 +1,7 @@
 /** What a drawing adds to a result: neighbours, the relationships between its nodes, and another version. */
 import { useEffect, useMemo, useRef, useState } from "react";
 import { useQuery } from "@tanstack/react-query";
-import type { Json, Schema } from "../base/api";
+import type { Json, Schema } from "hedgerow-client/api";
 import { count } from "../base/format";
 import { type NodeCell, caption } from "../base/values";
 import { type Neighbours, neighbourQuery } from "./details";

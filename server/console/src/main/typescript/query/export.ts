@@ -1,7 +1,8 @@
 /** Writes all rows of a query to a file, also those that the page does not show. */
-import type { Json, QueryHeader } from "../base/api";
+import type { Json, QueryHeader } from "hedgerow-client/api";
 import { plain } from "../base/values";
-import { type QueryText, run } from "./run";
+import type { QueryText } from "./run";
+import { run } from "./stream";
 
 export type Format = "csv" | "json";
 

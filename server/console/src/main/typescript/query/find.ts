@@ -1,5 +1,5 @@
 /** Finds nodes by a part of their name or key. */
-import type { Schema } from "../base/api";
+import type { Schema } from "hedgerow-client/api";
 import { type NodeCell, captionProperty, cell } from "../base/values";
 import { name } from "./names";
 import { ask } from "./run";

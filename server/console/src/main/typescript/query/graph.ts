@@ -1,5 +1,5 @@
 /** The nodes and relationships in the cells of a result, and their differences from those of another version. */
-import type { Json } from "../base/api";
+import type { Json } from "hedgerow-client/api";
 import { type EdgeCell, type NodeCell, cell, differing, keyText } from "../base/values";
 import type { Item } from "../drawing/items";
 

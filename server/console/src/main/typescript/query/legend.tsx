@@ -1,11 +1,12 @@
 /** The types in a drawing. The menu of each one chooses its caption and colour. */
 import { useMutation } from "@tanstack/react-query";
-import type { Json, Schema } from "../base/api";
+import type { Json, Schema } from "hedgerow-client/api";
+import { newKey } from "hedgerow-client/http";
 import { client, graphPath, useCaller } from "../base/data";
 import { count } from "../base/format";
 import { Failure, TypeName } from "../base/parts";
 import { type Choice, PickerButton } from "../base/picker";
-import { newKey, request } from "../base/request";
+import { request } from "../base/request";
 import { HUES, type Look, captionProperty, hue, lookOf, setLook } from "../base/values";
 import type { Element } from "./graph";
 

@@ -1,5 +1,5 @@
 /** Names of the schema in Cypher. */
-import type { EdgeType } from "../base/api";
+import type { EdgeType } from "hedgerow-client/api";
 
 /** A label, type or property as it is written in a query. */
 export const name = (text: string): string =>

@@ -2,7 +2,7 @@
 import { useQuery } from "@tanstack/react-query";
 import { Gauge } from "lucide-react";
 import { useState } from "react";
-import type { Json } from "../base/api";
+import type { Json } from "hedgerow-client/api";
 import { count, milliseconds } from "../base/format";
 import { Button, Loaded } from "../base/parts";
 import { ask, type QueryText } from "./run";

@@ -1,7 +1,8 @@
 /** The results of the last query or script of a tab. Rows are added while they arrive. */
 import { useCallback, useEffect, useRef, useState } from "react";
-import type { Json, QueryHeader, QuerySummary } from "../base/api";
-import { type QueryText, ROWS_MAX, check, run } from "./run";
+import type { Json, QueryHeader, QuerySummary } from "hedgerow-client/api";
+import { type QueryText, ROWS_MAX, check } from "./run";
+import { run } from "./stream";
 
 export interface Result {
     query: QueryText;

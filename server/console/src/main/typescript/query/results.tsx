@@ -1,7 +1,7 @@
 /** The rows of a result as table, drawing and plan, and the element that the user has selected. */
 import { useEffect, useMemo, useReducer, useState } from "react";
 import { ArrowUpRight, Maximize2, Spline, X } from "lucide-react";
-import type { Schema } from "../base/api";
+import type { Schema } from "hedgerow-client/api";
 import { plural } from "../base/format";
 import { Button, Failure, Link } from "../base/parts";
 import type { Result as Shown } from "../base/place";

@@ -1,6 +1,6 @@
-/** Runs queries. Rows are shown while they arrive; closing the stream stops the query. */
-import type { Json, QueryCheck, QueryHeader, QuerySummary } from "../base/api";
-import { Problem, lineGroups, request, send } from "../base/request";
+/** Runs small queries, and checks their text. */
+import type { Json, QueryCheck } from "hedgerow-client/api";
+import { request } from "../base/request";
 
 /** The page reads this many rows. `Export` reads all. */
 export const ROWS_MAX = 10_000;
@@ -12,53 +12,7 @@ export interface QueryText {
     readOnly?: boolean;
 }
 
-const path = (graph: string, action: string): string => `/v1/graphs/${encodeURIComponent(graph)}/query${action}`;
-
-export interface Listener {
-    header: (header: QueryHeader) => void;
-    rows: (rows: Json[][]) => void;
-}
-
-/** Runs a query. Its rows go to the listener in groups. */
-export async function run(
-    graph: string,
-    query: QueryText,
-    rowsMax: number | null,
-    listener: Listener,
-    signal: AbortSignal,
-): Promise<QuerySummary> {
-    const body = rowsMax === null ? query : { ...query, maxRows: rowsMax };
-    const response = await send("POST", path(graph, "?values=typed&numbers=safe"), {
-        body,
-        accept: "application/x-ndjson",
-        signal,
-    });
-    let summary: QuerySummary | undefined;
-    for await (const lines of lineGroups(response)) {
-        const rows: Json[][] = [];
-        for (const line of lines) {
-            if (Array.isArray(line)) {
-                rows.push(line);
-                continue;
-            }
-            const named = line as { header?: QueryHeader; summary?: QuerySummary; problem?: Record<string, unknown> };
-            if (named.problem) {
-                throw new Problem(Number(named.problem.status), named.problem);
-            }
-            if (named.header) {
-                listener.header(named.header);
-            }
-            summary = named.summary ?? summary;
-        }
-        if (rows.length > 0) {
-            listener.rows(rows);
-        }
-    }
-    if (!summary) {
-        throw new Error("The result ended early: the connection broke. Run the query again.");
-    }
-    return summary;
-}
+export const path = (graph: string, action: string): string => `/v1/graphs/${encodeURIComponent(graph)}/query${action}`;
 
 type Answer = { commit: string; rows: Json[][]; truncated: boolean };
 

@@ -1,10 +1,11 @@
 /** Saves a query with the graph, for others and for reviews. */
 import { type FormEvent, useState } from "react";
 import { Bookmark } from "lucide-react";
-import type { Json } from "../base/api";
+import type { Json } from "hedgerow-client/api";
+import { newKey } from "hedgerow-client/http";
 import { client, graphPath } from "../base/data";
 import { Button } from "../base/parts";
-import { newKey, request } from "../base/request";
+import { request } from "../base/request";
 import { Dialog } from "../dialog";
 import { WriteFailure } from "../reviews/repeat";
 

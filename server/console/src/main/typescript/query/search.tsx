@@ -1,6 +1,6 @@
 /** Searches the full-text and vector indexes of a graph, for the search field. */
 import type { ReactNode } from "react";
-import type { Json, Passage, SearchResult } from "../base/api";
+import type { Json, Passage, SearchResult } from "hedgerow-client/api";
 import { request } from "../base/request";
 import { type NodeCell, cell } from "../base/values";
 

@@ -1,11 +1,12 @@
 /** Runs a stored query by its name, with a field for each parameter. */
 import { type FormEvent, useState } from "react";
-import type { StoredQuery, Json, QueryResult } from "../base/api";
+import type { StoredQuery, Json, QueryResult } from "hedgerow-client/api";
+import { newKey } from "hedgerow-client/http";
 import { client, graphPath } from "../base/data";
 import { plural, short, totals } from "../base/format";
 import { Button } from "../base/parts";
 import { go } from "../base/place";
-import { newKey, request } from "../base/request";
+import { request } from "../base/request";
 import { text } from "../base/values";
 import { Dialog } from "../dialog";
 import { WriteFailure } from "../reviews/repeat";

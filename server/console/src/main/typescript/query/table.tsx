@@ -1,6 +1,6 @@
 /** The rows of a result. Only those in view are in the page, so ten thousand are as fast as ten. */
 import { useEffect, useMemo, useRef, useState } from "react";
-import type { Json, QueryHeader, Schema } from "../base/api";
+import type { Json, QueryHeader, Schema } from "hedgerow-client/api";
 import { caption, cell } from "../base/values";
 import { Value } from "./cells";
 import { type Entity, cellId } from "./graph";

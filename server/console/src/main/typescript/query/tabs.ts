@@ -1,4 +1,4 @@
-import type { Json } from "../base/api";
+import type { Json } from "hedgerow-client/api";
 /**
  * Queries that the user has open, for each graph. They survive a reload and a lost session. Each window has its own;
  * a new one begins with those that were changed last.

@@ -1,7 +1,7 @@
 /** The commits of a branch on a line. The view shows the graph as it was after the chosen one. */
 import { type KeyboardEvent, type MouseEvent, useEffect, useRef } from "react";
 import { ChevronLeft, ChevronRight, History } from "lucide-react";
-import type { Commit } from "../base/api";
+import type { Commit } from "hedgerow-client/api";
 import { useCommits } from "../base/data";
 import { ago, dayAndTime, totals } from "../base/format";
 import { singleKeysAreOn } from "../overlays";

@@ -1,7 +1,7 @@
 /** Embeddings would fill the page, so a vector is shown as `vector(384)` until it is opened. */
 import { useState } from "react";
 import { createPortal } from "react-dom";
-import type { Json } from "../base/api";
+import type { Json } from "hedgerow-client/api";
 import { Button, CopyButton } from "../base/parts";
 import { cell, plain } from "../base/values";
 import { Dialog } from "../dialog";

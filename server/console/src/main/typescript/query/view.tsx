@@ -1,7 +1,7 @@
 /** Queries on one graph: editor, table, drawing and plan. */
 import { type ReactNode, Suspense, lazy, useCallback, useEffect, useMemo, useRef, useState } from "react";
 import { Download, ListTree, Play, Plus, Square, Table2, Waypoints, X } from "lucide-react";
-import type { QueryCheck, Schema } from "../base/api";
+import type { QueryCheck, Schema } from "hedgerow-client/api";
 import { client, useSchema } from "../base/data";
 import { count, milliseconds, plural, totals } from "../base/format";
 import { Button, Chip, CopyButton, Failure, Segments } from "../base/parts";

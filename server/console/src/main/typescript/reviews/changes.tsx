@@ -1,7 +1,7 @@
 /** Changed rows, below their summary. */
 import { type ReactNode, useEffect, useState } from "react";
 import { Waypoints } from "lucide-react";
-import type { Change, Counts } from "../base/api";
+import type { Change, Counts } from "hedgerow-client/api";
 import { count } from "../base/format";
 import { useSchema } from "../base/data";
 import { Button, TypeName } from "../base/parts";

@@ -1,7 +1,7 @@
 /** The summary of a group: its rare values, then one line for each column. It never scrolls sideways. */
 import { useState } from "react";
 import { TriangleAlert } from "lucide-react";
-import type { ChangeGroup, ColumnSummary, ValueCount } from "../base/api";
+import type { ChangeGroup, ColumnSummary, ValueCount } from "hedgerow-client/api";
 import { count, plural } from "../base/format";
 import { Button, Failure } from "../base/parts";
 import { type Seen, useGroupRows } from "./data";

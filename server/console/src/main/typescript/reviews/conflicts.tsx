@@ -1,11 +1,12 @@
 /** Conflicts with the three sides of each. Keys choose: 1, 2 or 3, then Enter; N leads to the next one. */
 import { type ReactNode, useEffect, useState } from "react";
 import { CircleCheck, PenLine } from "lucide-react";
-import type { Conflict, ConflictSide, Json, ReviewConflict, Schema } from "../base/api";
+import type { Conflict, ConflictSide, Json, ReviewConflict, Schema } from "hedgerow-client/api";
+import { newKey } from "hedgerow-client/http";
 import { graphPath } from "../base/data";
 import { plural } from "../base/format";
 import { Button, Failure, Time } from "../base/parts";
-import { newKey, request } from "../base/request";
+import { request } from "../base/request";
 import { differing, hue, text } from "../base/values";
 import { brief } from "../query/vector";
 import { isSingleKey } from "../overlays";

@@ -1,10 +1,12 @@
 /** Requests to merge a branch, and what their merge would do. */
 import { useEffect, useRef, useState } from "react";
 import { type InfiniteData, useInfiniteQuery, useQuery } from "@tanstack/react-query";
-import type { ChangeGroup, ChangeGroupPage, Comparison, Diff, Json, Review, ReviewConflict } from "../base/api";
+import type { ChangeGroup, ChangeGroupPage, Comparison, Diff, Json, Review, ReviewConflict } from "hedgerow-client/api";
+import { HedgerowError } from "hedgerow-client/http";
+import { lineGroups } from "hedgerow-client/lines";
 import { after, get, graphPath, useStoredQueries } from "../base/data";
 import { refreshMs } from "../base/live";
-import { Problem, lineGroups, request, send } from "../base/request";
+import { parse, request, send } from "../base/request";
 
 export type ReviewState = "open" | "changes_requested" | "merged" | "closed";
 
@@ -63,7 +65,8 @@ export interface Seen {
 export const hasEntries = (groups: ChangeGroup[]): boolean => groups.some((group) => group.entry);
 
 /** Whether a resolution was refused because the review is no longer what the page shows. */
-export const isStale = (error: unknown): boolean => error instanceof Problem && error.code === "precondition_failed";
+export const isStale = (error: unknown): boolean =>
+    error instanceof HedgerowError && error.code === "precondition_failed";
 
 const pinned = ({ intoCommit, since }: Seen): string =>
     (intoCommit && `&intoCommit=${intoCommit}`) + (since ? `&since=${since}` : "");
@@ -145,9 +148,9 @@ export function useComparisons(graph: string, { id, into }: Review, version: str
                 signal: control.signal,
             });
             for await (const lines of lineGroups(response)) {
-                for (const line of lines as (Comparison | { problem: Record<string, unknown> })[]) {
+                for (const line of lines.map(parse<Comparison | { problem: Record<string, unknown> }>)) {
                     if (!("query" in line)) {
-                        throw new Problem(Number(line.problem?.status), line.problem ?? {});
+                        throw new HedgerowError(Number(line.problem?.status), line.problem ?? {});
                     }
                     next.push(line);
                 }

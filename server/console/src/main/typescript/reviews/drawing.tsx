@@ -2,7 +2,7 @@
 import { type ReactNode, useState } from "react";
 import { useQuery } from "@tanstack/react-query";
 import { ChevronRight, X } from "lucide-react";
-import type { Change, Schema } from "../base/api";
+import type { Change, Schema } from "hedgerow-client/api";
 import { useSchema } from "../base/data";
 import { count } from "../base/format";
 import { Loaded } from "../base/parts";

@@ -1,10 +1,11 @@
 /** Corrects a value in place, as a commit on the branch. */
 import { type ReactNode, useState } from "react";
 import { PenLine } from "lucide-react";
-import type { Change, Json, NodeType, Schema } from "../base/api";
+import type { Change, Json, NodeType, Schema } from "hedgerow-client/api";
+import { newKey } from "hedgerow-client/http";
 import { graphPath } from "../base/data";
 import { Button, Failure } from "../base/parts";
-import { newKey, request } from "../base/request";
+import { request } from "../base/request";
 import { text } from "../base/values";
 import { parsed, parsedLike } from "./input";
 

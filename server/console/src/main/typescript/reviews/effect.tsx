@@ -1,7 +1,7 @@
 /** What the merge does to the checks and watched queries of the graph. */
 import { useState } from "react";
 import { CircleCheck, CircleX, Eye } from "lucide-react";
-import type { Comparison, Json, Schema } from "../base/api";
+import type { Comparison, Json, Schema } from "hedgerow-client/api";
 import { count, milliseconds, plural } from "../base/format";
 import { Failure, Placeholder } from "../base/parts";
 import { go } from "../base/place";

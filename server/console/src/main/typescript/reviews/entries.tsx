@@ -1,7 +1,7 @@
 /** The facts, links and entities of a memory's review, each with its whole text. */
 import { Fragment } from "react";
 import { CalendarDays, FolderGit2, Pin, TriangleAlert } from "lucide-react";
-import type { ChangeGroup, ReviewEntry } from "../base/api";
+import type { ChangeGroup, ReviewEntry } from "hedgerow-client/api";
 import { isSingleKey } from "../overlays";
 import { Comments, RowActions, type RowOptions, Sign, commentsOn } from "./row";
 import { Text, beginning } from "./text";

@@ -1,9 +1,18 @@
 /** The changes of a review in groups, of which a reviewer can leave some out. */
 import { type FormEvent, useEffect, useState } from "react";
-import type { Change, ChangeGroup, ChangeOutline, Diff, LeaveOutResult, Review, ReviewEntry } from "../base/api";
+import type {
+    Change,
+    ChangeGroup,
+    ChangeOutline,
+    Diff,
+    LeaveOutResult,
+    Review,
+    ReviewEntry,
+} from "hedgerow-client/api";
+import { newKey } from "hedgerow-client/http";
 import { count, plural } from "../base/format";
 import { Button, Failure } from "../base/parts";
-import { newKey, request } from "../base/request";
+import { request } from "../base/request";
 import { Dialog } from "../dialog";
 import { ColumnSummaries } from "./columns";
 import { CHANGES, type Seen, changesPath, isStale, reviewPath, useGroupRows } from "./data";

@@ -1,4 +1,4 @@
-import type { Json, Schema } from "../base/api";
+import type { Json, Schema } from "hedgerow-client/api";
 /** Values that the user types, in the type of their property. */
 
 const AS_TEXT = /^(String|Uuid|Enum|Date|DateTime|Decimal|U64|Blob)/;

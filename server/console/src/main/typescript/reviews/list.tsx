@@ -1,7 +1,7 @@
 /** The reviews of a graph. */
 import { useState } from "react";
 import { CircleCheck, GitBranch, GitMerge, GitPullRequestArrow, Undo2, X } from "lucide-react";
-import type { Review } from "../base/api";
+import type { Review } from "hedgerow-client/api";
 import { client, useBranches } from "../base/data";
 import { Chip, Failure, Link, Loaded, Segments, Time } from "../base/parts";
 import { PickerButton } from "../base/picker";

@@ -1,12 +1,12 @@
 /** Whether the branch can be merged now, and the actions of the reviewer. */
 import { type ReactNode, useState } from "react";
 import { Bot, CircleAlert, CircleCheck, CircleDot, CircleX, GitMerge, Undo2 } from "lucide-react";
-import type { Approvals, Review, ReviewEffect } from "../base/api";
+import type { Approvals, Review, ReviewEffect } from "hedgerow-client/api";
 import { useCaller } from "../base/data";
 import { plural, short } from "../base/format";
 import { Button, Link, Time } from "../base/parts";
 import { go } from "../base/place";
-import { requestOnce } from "../base/request";
+import { requestOnce } from "../base/once";
 import { useAction } from "./action";
 import { isStale, reviewPath, useReviews } from "./data";
 

@@ -1,8 +1,10 @@
 /** The changed part of a graph: the rows that a merge changes, and the nodes that are related to them. */
-import type { Change, Comparison, Counts, Json, NodeType, Schema } from "../base/api";
+import type { Change, Comparison, Counts, Json, NodeType, Schema } from "hedgerow-client/api";
 
+import { HedgerowError } from "hedgerow-client/http";
+import { lineGroups } from "hedgerow-client/lines";
 import { graphPath } from "../base/data";
-import { Problem, lineGroups, send } from "../base/request";
+import { parse, send } from "../base/request";
 import { type EdgeCell, type NodeCell, caption, cell, differing, hue, keyText, plain, text } from "../base/values";
 import type { Item, State } from "../drawing/items";
 import { endIds, nodeId } from "../query/graph";
@@ -36,10 +38,10 @@ async function compare(
         accept: "application/x-ndjson",
         signal,
     });
-    for await (const lines of lineGroups(response)) {
-        const found = lines[0] as Comparison;
+    for await (const lines of lineGroups(response, signal)) {
+        const found = parse<Comparison>(lines[0]!);
         if (found.problem) {
-            throw new Problem(Number(found.problem.status), found.problem);
+            throw new HedgerowError(Number(found.problem.status), found.problem);
         }
         return found;
     }

@@ -1,8 +1,9 @@
 /** Changes for a protected branch: they go to a new branch, with a request to merge it. */
-import type { Branch, Self } from "../base/api";
+import type { Branch, Self } from "hedgerow-client/api";
+import { newKey } from "hedgerow-client/http";
 import { branchPath, client, graphPath } from "../base/data";
 import { go } from "../base/place";
-import { newKey, request } from "../base/request";
+import { request } from "../base/request";
 import { reviewPath } from "./data";
 
 /** Whether the caller changes the branch only by reviews. */

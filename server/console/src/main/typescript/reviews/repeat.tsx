@@ -1,8 +1,8 @@
 /** Offers to repeat a write on a new branch if the protection of a branch has refused it. */
 import type { ReactNode } from "react";
 import { flushSync } from "react-dom";
+import { HedgerowError } from "hedgerow-client/http";
 import { Button, Failure } from "../base/parts";
-import { Problem } from "../base/request";
 import { useAction } from "./action";
 import { newBranch } from "./propose";
 
@@ -11,7 +11,7 @@ type Options = { graph: string; branch: string; error: Error; place?: ReactNode;
 /** @param onBranch directs the write to the new branch. A surrounding form is then submitted again. */
 export function WriteFailure({ graph, branch, error, place, onBranch }: Options) {
     const action = useAction();
-    const context = error instanceof Problem ? error.context : {};
+    const context = error instanceof HedgerowError ? error.context : {};
     const repeat = (form: HTMLFormElement | null) =>
         action.run(async () => {
             const created = await newBranch(graph, branch, "edit");

@@ -1,7 +1,7 @@
 /** One changed row, as the server presents it. */
 import { type KeyboardEvent, createContext, use, useState } from "react";
 import { ArrowRight, CircleMinus, MessageSquare } from "lucide-react";
-import type { Caption, Change, ChangedField, Json, ReviewEvent, Schema } from "../base/api";
+import type { Caption, Change, ChangedField, Json, ReviewEvent, Schema } from "hedgerow-client/api";
 import { Button, Failure, Link, Time, TypeName } from "../base/parts";
 import { hue, keyText } from "../base/values";
 import { isSingleKey } from "../overlays";

@@ -1,5 +1,5 @@
 /** The groups of a review that change something besides rows. */
-import type { ChangeGroup, ChangeStep } from "../base/api";
+import type { ChangeGroup, ChangeStep } from "hedgerow-client/api";
 import { Sign } from "./row";
 
 const HEADINGS: Record<Exclude<ChangeGroup["kind"], "rows">, string> = {

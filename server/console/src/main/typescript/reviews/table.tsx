@@ -1,6 +1,6 @@
 /** Changed rows of one label as a table, with a column for each property that any of them changes. */
 import { useState } from "react";
-import type { Change, ChangedField } from "../base/api";
+import type { Change, ChangedField } from "hedgerow-client/api";
 import { text } from "../base/values";
 import {
     ChangeRow,

@@ -1,5 +1,5 @@
 /** The parts of a review with their numbers. All parts are on one page, so a tab scrolls to its part. */
-import type { ReviewEffect } from "../base/api";
+import type { ReviewEffect } from "hedgerow-client/api";
 import { count } from "../base/format";
 import { Chip } from "../base/parts";
 

@@ -1,10 +1,10 @@
 /** The events of a review, and the form that adds a comment. */
 import { useState } from "react";
-import type { ChangeQuote, Review, ReviewEvent } from "../base/api";
+import type { ChangeQuote, Review, ReviewEvent } from "hedgerow-client/api";
 import { useCaller } from "../base/data";
 import { plural } from "../base/format";
 import { Button, Link, Time } from "../base/parts";
-import { requestOnce } from "../base/request";
+import { requestOnce } from "../base/once";
 import { useAction } from "./action";
 import { reviewPath } from "./data";
 import { Ends, Sign, Value } from "./row";

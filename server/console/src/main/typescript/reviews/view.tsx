@@ -1,11 +1,11 @@
 /** One review: first the effect of the merge, then conflicts and changes. */
 import { useState } from "react";
 import { ArrowRight, Bot, GitBranch, RefreshCw, SquareTerminal } from "lucide-react";
-import type { ChangeGroup, Commit, Review, ReviewEffect, Schema } from "../base/api";
+import type { ChangeGroup, Commit, Review, ReviewEffect, Schema } from "hedgerow-client/api";
 import { client, useBranch, useCommits, useSchema } from "../base/data";
 import { count, plural, totals } from "../base/format";
 import { Button, Chip, CopyButton, Link, Loaded, Placeholder, Time } from "../base/parts";
-import { requestOnce } from "../base/request";
+import { requestOnce } from "../base/once";
 import { Bar } from "../frame";
 import { useAction } from "./action";
 import { ChangeSection } from "./changes";

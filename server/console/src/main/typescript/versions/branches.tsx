@@ -15,12 +15,13 @@ import {
     Table2,
     Trash2,
 } from "lucide-react";
-import type { Branch, Review, TreeEntry } from "../base/api";
+import type { Branch, Review, TreeEntry } from "hedgerow-client/api";
+import { newKey } from "hedgerow-client/http";
 import { branchPath, client, get, graphPath, useBranches, useCaller } from "../base/data";
 import { dayAndTime, count, plural } from "../base/format";
 import { Button, Chip, Failure, Link, Loaded, Time } from "../base/parts";
 import { go } from "../base/place";
-import { newKey, request } from "../base/request";
+import { request } from "../base/request";
 import { Dialog } from "../dialog";
 import { Page } from "../frame";
 import { reviewPath, useReviews } from "../reviews/data";

@@ -1,6 +1,6 @@
 /** The page of one commit, with its diff. */
 import { useQuery } from "@tanstack/react-query";
-import type { Commit } from "../base/api";
+import type { Commit } from "hedgerow-client/api";
 import { get, graphPath } from "../base/data";
 import { Loaded, Time } from "../base/parts";
 import { Page } from "../frame";

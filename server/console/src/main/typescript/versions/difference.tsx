@@ -1,7 +1,7 @@
 /** The rows that differ between two versions of a graph. */
 import { useState } from "react";
 import { useInfiniteQuery } from "@tanstack/react-query";
-import type { Diff } from "../base/api";
+import type { Diff } from "hedgerow-client/api";
 import { after, get, graphPath, useSchema } from "../base/data";
 import { Button, Loaded } from "../base/parts";
 import { ChangeSection } from "../reviews/changes";

@@ -2,7 +2,7 @@
 import { useState } from "react";
 import { useQueries, useQuery } from "@tanstack/react-query";
 import { GitBranch, GitCommitHorizontal, GitMerge, SquareTerminal, Table2 } from "lucide-react";
-import type { Commit, GraphStorage } from "../base/api";
+import type { Commit, GraphStorage } from "hedgerow-client/api";
 import { get, graphPath, useBranches, useCommits, useTags } from "../base/data";
 import { count, short, totals } from "../base/format";
 import { Button, Chip, CopyButton, Link, Loaded, Segments, Time } from "../base/parts";

@@ -1,5 +1,5 @@
 /** The commit graph beside a list of commits: one lane for each branch. */
-import type { Commit } from "../base/api";
+import type { Commit } from "hedgerow-client/api";
 
 const LANE = 14;
 const ROW = 32;

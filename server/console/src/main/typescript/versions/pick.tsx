@@ -2,11 +2,12 @@
 import { useState } from "react";
 import { useQuery } from "@tanstack/react-query";
 import { GitCommitHorizontal, Undo2 } from "lucide-react";
-import type { Commit, MergePreview } from "../base/api";
+import type { Commit, MergePreview } from "hedgerow-client/api";
+import { newKey } from "hedgerow-client/http";
 import { client, graphPath, useBranch, useSchema } from "../base/data";
 import { plural } from "../base/format";
 import { Button, Failure, Loaded } from "../base/parts";
-import { newKey, request } from "../base/request";
+import { request } from "../base/request";
 import { text } from "../base/values";
 import { Dialog } from "../dialog";
 import { ChangeSection } from "../reviews/changes";

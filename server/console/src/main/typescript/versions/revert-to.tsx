@@ -2,11 +2,12 @@
 import { useState } from "react";
 import { useQuery } from "@tanstack/react-query";
 import { History } from "lucide-react";
-import type { Change, Commit, Counts } from "../base/api";
+import type { Change, Commit, Counts } from "hedgerow-client/api";
+import { newKey } from "hedgerow-client/http";
 import { client, graphPath, useBranch, useSchema } from "../base/data";
 import { plural, totals } from "../base/format";
 import { Button, Failure, Loaded } from "../base/parts";
-import { newKey, request } from "../base/request";
+import { request } from "../base/request";
 import { Dialog } from "../dialog";
 import { ChangeSection } from "../reviews/changes";
 import { isReviewed, propose } from "../reviews/propose";

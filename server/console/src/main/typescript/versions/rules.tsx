@@ -1,6 +1,6 @@
 /** What the graph does with branches without a person. */
 import { useQuery } from "@tanstack/react-query";
-import type { GraphRules } from "../base/api";
+import type { GraphRules } from "hedgerow-client/api";
 import { get, graphPath } from "../base/data";
 import { count, plural } from "../base/format";
 import { Command } from "../base/parts";

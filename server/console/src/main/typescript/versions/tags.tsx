@@ -1,10 +1,11 @@
 /** Permanent names of commits. */
 import { type FormEvent, useState } from "react";
 import { Tag as TagIcon, Trash2 } from "lucide-react";
-import type { Tag } from "../base/api";
+import type { Tag } from "hedgerow-client/api";
+import { newKey } from "hedgerow-client/http";
 import { client, graphPath, useCaller, useTags } from "../base/data";
 import { Button, Chip, Failure, Link, Time } from "../base/parts";
-import { newKey, request } from "../base/request";
+import { request } from "../base/request";
 import { Dialog } from "../dialog";
 import { CommitLink } from "../views/commits";
 

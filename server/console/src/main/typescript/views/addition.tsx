@@ -1,10 +1,11 @@
 /** Adds an optional property or a relationship type to the schema of a branch. */
 import { useState } from "react";
-import type { Schema, SchemaPlan } from "../base/api";
+import type { Schema, SchemaPlan } from "hedgerow-client/api";
+import { newKey } from "hedgerow-client/http";
 import { client, graphPath, useBranch } from "../base/data";
 import { Button, Failure } from "../base/parts";
 import { go } from "../base/place";
-import { newKey, request } from "../base/request";
+import { request } from "../base/request";
 import { Dialog } from "../dialog";
 
 const VALUE_TYPES = ["String", "I64", "F64", "Decimal(18,2)", "Bool", "Date", "DateTime", "[String]", "Json"];

@@ -1,6 +1,6 @@
 /** Commits with their author, message and counts. */
 import { GitMerge } from "lucide-react";
-import type { Commit } from "../base/api";
+import type { Commit } from "hedgerow-client/api";
 import { count, short, totals } from "../base/format";
 import { Link, Time } from "../base/parts";
 

@@ -1,5 +1,5 @@
 /** Places the types of a schema, so that related types are near each other and none overlap. */
-import type { NodeType, Schema } from "../base/api";
+import type { NodeType, Schema } from "hedgerow-client/api";
 import { count } from "../base/format";
 import { type LabelSet, labelCounts } from "./observed";
 

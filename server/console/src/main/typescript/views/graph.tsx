@@ -1,6 +1,6 @@
 /** One graph: what it contains, what changed last, and queries to begin with. */
 import { ArrowRight, SquareTerminal } from "lucide-react";
-import type { Schema } from "../base/api";
+import type { Schema } from "hedgerow-client/api";
 import { useCommits, useGraph, useSchema } from "../base/data";
 import { count } from "../base/format";
 import { Chip, Link, Loaded, Placeholder, Time, TypeName } from "../base/parts";

@@ -1,7 +1,7 @@
 /** All graphs. The first start leads to the first graph. */
 import { useState } from "react";
 import { FileUp, PlaneTakeoff } from "lucide-react";
-import type { Graph } from "../base/api";
+import type { Graph } from "hedgerow-client/api";
 import { client } from "../base/data";
 import { count, plural } from "../base/format";
 import { Button, Chip, Command, Failure, Link, Loaded, Segments, Time } from "../base/parts";

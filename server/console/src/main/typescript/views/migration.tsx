@@ -1,11 +1,12 @@
 /** Changes the schema of a branch, after its plan. */
 import { useState } from "react";
-import type { SchemaPlan } from "../base/api";
+import type { SchemaPlan } from "hedgerow-client/api";
+import { newKey } from "hedgerow-client/http";
 import { client, graphPath, useBranch } from "../base/data";
 import { count } from "../base/format";
 import { Button, Chip, Failure } from "../base/parts";
 import { go } from "../base/place";
-import { newKey, request } from "../base/request";
+import { request } from "../base/request";
 import { Dialog } from "../dialog";
 
 const TONES = {

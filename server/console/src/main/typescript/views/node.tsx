@@ -1,6 +1,6 @@
 /** The page of one node. */
 import { useQuery } from "@tanstack/react-query";
-import type { Blame, Schema } from "../base/api";
+import type { Blame, Schema } from "hedgerow-client/api";
 import { get, graphPath, useSchema, useNode } from "../base/data";
 import { CopyButton, Link, Loaded, Placeholder, TypeName } from "../base/parts";
 import type { Place } from "../base/place";

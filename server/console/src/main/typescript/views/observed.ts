@@ -1,6 +1,6 @@
 /** What queries tell about an open graph beyond its observed types: the labels that nodes share, and its rules. */
 import { useQuery } from "@tanstack/react-query";
-import type { Schema } from "../base/api";
+import type { Schema } from "hedgerow-client/api";
 import { ask } from "../query/run";
 
 /** The number of nodes with exactly these labels. */

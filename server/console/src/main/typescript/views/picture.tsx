@@ -1,6 +1,6 @@
 /** A schema as a diagram of its types. */
 import { useMemo } from "react";
-import type { Schema } from "../base/api";
+import type { Schema } from "hedgerow-client/api";
 import { count, plural } from "../base/format";
 import { hue } from "../base/values";
 import { BOX_HEAD, LINE, clipped, diagram } from "./diagram";

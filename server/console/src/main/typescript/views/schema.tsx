@@ -1,7 +1,7 @@
 /** The schema of a graph as diagram, as a list of types, and as text. */
 import { useState } from "react";
 import { FileText, KeyRound, Workflow } from "lucide-react";
-import type { EdgeType, NodeType, Schema } from "../base/api";
+import type { EdgeType, NodeType, Schema } from "hedgerow-client/api";
 import { useSchema } from "../base/data";
 import { count } from "../base/format";
 import { CopyButton, Failure, Loaded, Segments, TypeName } from "../base/parts";

@@ -1,6 +1,6 @@
 /** The source of a graph: its state, its lag over time, and its last failure. */
 import { useQuery } from "@tanstack/react-query";
-import type { Source, SourcePage } from "../base/api";
+import type { Source, SourcePage } from "hedgerow-client/api";
 import { get, graphPath, useCaller } from "../base/data";
 import { count, dayAndTime, moment, plural } from "../base/format";
 import { refreshMs } from "../base/live";

@@ -34,7 +34,7 @@ final class GeneratedFilesTest {
     @Test
     void typeScriptTypesMatchTheSchemas() throws Exception {
         GeneratedFile.assertCurrent(
-                "server/console/src/main/typescript/base/api.ts",
+                "clients/typescript/src/api.ts",
                 TypeScriptTypes.of(YAML.readTree(OpenapiDocument.text())));
     }
 }

@@ -14,7 +14,7 @@ final class TypeScriptTypes {
                         """
                         // Generated from openapi.yaml by GeneratedFilesTest. Change the records in features/api instead.
 
-                        export type Json = null | boolean | number | string | Json[] | { [name: string]: Json };
+                        export type Json = null | boolean | number | bigint | string | Json[] | { [name: string]: Json };
                         """);
         for (var named : document.at("/components/schemas").properties()) {
             JsonNode schema = named.getValue();

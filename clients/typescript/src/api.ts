@@ -1,6 +1,6 @@
 // Generated from openapi.yaml by GeneratedFilesTest. Change the records in features/api instead.
 
-export type Json = null | boolean | number | string | Json[] | { [name: string]: Json };
+export type Json = null | boolean | number | bigint | string | Json[] | { [name: string]: Json };
 
 /** An access key for the DynamoDB API. */
 export interface AccessKey {
