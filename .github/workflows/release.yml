@@ -52,6 +52,7 @@ jobs:
           name: hedgerow-${{ matrix.runner }}
           path: |
             dist/target/*.tar.gz
+            dist/target/*.tgz
             dist/target/*.cdx.json
             dist/target/SHA256SUMS
             dist/target/wheels

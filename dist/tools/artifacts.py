@@ -290,7 +290,11 @@ def write_sbom(file: Path, runtime: Files) -> None:
     file.write_text(json.dumps(sbom, indent=1) + "\n", "utf-8")
 
 
-def main(staging: Path, output: Path, client: Path, linked: Path | None, is_slim: bool) -> None:
+def main(
+    staging: Path, output: Path, client: Path, linked: Path | None, is_slim: bool, others: list[Path]
+) -> None:
+    if any(not file.name.endswith(f"-{VERSION}.tgz") for file in others):
+        sys.exit(f"hedgerow: set the version in clients/typescript/package.json to {VERSION}")
     if MACHINE not in PLATFORMS:
         sys.exit(f"hedgerow: the native libraries are for {', '.join(PLATFORMS)}, not {MACHINE}")
     built = read(ROOT / "dist/target/hedgerow")
@@ -315,7 +319,7 @@ def main(staging: Path, output: Path, client: Path, linked: Path | None, is_slim
         "".join(
             f"{hashlib.sha256(file.read_bytes()).hexdigest()}  "
             f"{file.relative_to(output).as_posix()}\n"
-            for file in [*archives, sbom, *sorted(wheels.rglob("*.whl"))]
+            for file in [*archives, *others, sbom, *sorted(wheels.rglob("*.whl"))]
         ),
         newline="\n",
     )
@@ -326,8 +330,9 @@ def main(staging: Path, output: Path, client: Path, linked: Path | None, is_slim
 parser = argparse.ArgumentParser(description=__doc__)
 parser.add_argument("output", type=Path)
 parser.add_argument("client", type=Path, help="the wheel of clients/python")
+parser.add_argument("--typescript", type=Path, nargs=1, default=[], help="its tarball in the output")
 parser.add_argument("--runtime", type=Path, help="a Java runtime to take instead of linking one")
 parser.add_argument("--slim", action="store_true", help="leave the optional modules out")
 given = parser.parse_args()
 with tempfile.TemporaryDirectory(prefix="package.", dir=given.output.absolute()) as folder:
-    main(Path(folder), given.output, given.client, given.runtime, given.slim)
+    main(Path(folder), given.output, given.client, given.runtime, given.slim, given.typescript)

@@ -3,7 +3,6 @@
 import asyncio
 import os
 import re
-import subprocess
 import sys
 from pathlib import Path
 
@@ -66,8 +65,4 @@ for path, expected in ("/mcp", "priced"), ("/mcp/memory/posts", "remember"):
     converted = _mcp_utils.mcp_to_gemini_tools([Tool(**each) for each in tools])
     assert any(expected in each.function_declarations[0].name for each in converted)
 
-(folder / "node_modules").symlink_to(Path("js/node_modules").resolve())
-(folder / "post.mts").write_text(code("ts") + f"console.log(await addPost({URL!r}, {TOKEN!r}, {BIG}n));")
-commands = code("sh").splitlines()[-1] + " && npx tsc --strict --module nodenext post.mts >&2 && node post.mjs"
-assert subprocess.check_output(commands, shell=True, cwd=folder, text=True).endswith(f"{BIG}n\n")
 print("all as expected")

@@ -232,7 +232,7 @@ final class ArchiveTest {
                             .replaceAll(".*hedgerow_cache.*\n", ""));
         }
 
-        assertThat(sums.getFirst()).hasLineCount(6).isEqualTo(sums.getLast());
+        assertThat(sums.getFirst()).hasLineCount(7).isEqualTo(sums.getLast());
     }
 
     @Test
