@@ -274,7 +274,7 @@ export class Exchange {
             error instanceof ServerError ||
             [0, 401, 403].includes(error.status) ||
             ["graph_not_found", "cancelled", "token_reused"].includes(error.code);
-        const tookEffect = this.#unknown && hidesEarlier ? null : error.tookEffect;
+        const tookEffect = this.#unknown && hidesEarlier && !error.tookEffect ? null : error.tookEffect;
         return signal?.aborted
             ? cancelled(signal, tookEffect, idempotencyKey)
             : Object.assign(error, { tookEffect, idempotencyKey });

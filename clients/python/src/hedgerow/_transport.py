@@ -200,7 +200,7 @@ class Transport:
                 if refused and not self._reached and tried >= len(self.address.urls):
                     raise failure from error
             except HedgerowError as error:
-                if not self._is_repeatable(error.code, call, was_lost):
+                if error.took_effect or not self._is_repeatable(error.code, call, was_lost):
                     if unknown and _hides_earlier_attempt(error):
                         error.took_effect, error.idempotency_key = None, call.key
                     raise

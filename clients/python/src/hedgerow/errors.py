@@ -179,7 +179,7 @@ def error_of(problem: Mapping[str, Any], *, write: bool, key: str | None) -> Hed
         str(problem.get("detail") or problem.get("title") or "The server gave no reason"),
         code=code,
         fix="" if context.get("credential") == "password" else _FIXES.get(code, ""),
-        took_effect=None if write and code in _UNKNOWN else "committedUpTo" in context,
+        took_effect=None if write and code in _UNKNOWN else "lastCommit" in context,
         idempotency_key=key,
         status=status,
         violations=build(tuple[Violation, ...], problem.get("violations", [])),

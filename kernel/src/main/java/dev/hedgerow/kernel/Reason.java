@@ -25,7 +25,7 @@ public enum Reason {
     /** TRANSACTION_CONFLICT: the transaction is the victim of a deadlock. */
     DEADLOCK("deadlock"),
     /** The last commit that a query with {@code IN TRANSACTIONS} has made before it failed. */
-    COMMITTED_UP_TO("committedUpTo"),
+    LAST_COMMIT("lastCommit"),
     /** INVALID_REQUEST: a write in a request or a view that only reads. */
     READ_ONLY("readOnly"),
     /** SCHEMA_INVALID: the number of listed rows that prevent the change. */

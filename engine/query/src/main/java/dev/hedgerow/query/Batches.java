@@ -67,7 +67,7 @@ final class Batches implements PreparedQuery.Transactions {
                                     "The graph has moved or was hibernated between two batches. Run the query for the remaining rows.")
                             : e;
             var context = new LinkedHashMap<>(shown.context());
-            context.put(Reason.COMMITTED_UP_TO.key(), committed.get().commit().toString());
+            context.put(Reason.LAST_COMMIT.key(), committed.get().commit().toString());
             var partial =
                     HedgerowException.refused(
                             shown.failure(),
@@ -210,7 +210,8 @@ final class Batches implements PreparedQuery.Transactions {
         if (next.replayed() && call.has(Behavior.CLIENT_KEYS)) {
             throw HedgerowException.of(
                     Failure.TOKEN_REUSED,
-                    "An earlier request with this idempotency key has committed at least one batch. Check the branch's commit log, then send the remaining rows with a new key.");
+                    "An earlier request with this idempotency key has committed at least one batch. Check the branch's commit log, then send the remaining rows with a new key.",
+                    Reason.LAST_COMMIT.with(next.commit().toString()));
         }
         committed =
                 Optional.of(

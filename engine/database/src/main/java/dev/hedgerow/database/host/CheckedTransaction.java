@@ -21,6 +21,7 @@ import dev.hedgerow.query.WriteAccess;
 import dev.hedgerow.schema.Schema;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -534,12 +535,14 @@ public final class CheckedTransaction implements AutoCloseable {
         if (!settings.isAutoCommit()) {
             return reason;
         }
+        var context = new LinkedHashMap<>(cancelled.context());
+        context.putAll(reason.context());
         return reason.failure() == Failure.CANCELLED
                 ? cancelled
                 : HedgerowException.of(
                         reason.failure(),
                         "%s (%s)".formatted(reason.getMessage(), cancelled.getMessage()),
-                        reason.context());
+                        context);
     }
 
     /**
