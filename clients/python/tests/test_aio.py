@@ -126,6 +126,17 @@ async def test_stream_has_rows_and_batches(counter: aio.Graph) -> None:
         assert sum([row[0] async for row in rows]) == 450_015_000
 
 
+async def test_mixing_the_two_clients_says_what_to_do(
+    counter: aio.Graph, shop: hedgerow.Graph
+) -> None:
+    with pytest.raises(TypeError, match="hedgerow.aio"):
+        shop.run_transaction(lambda tx: counter.query(VISIT))
+    with pytest.raises(TypeError, match="must be async"):
+        await counter.run_transaction(lambda tx: None)
+    with pytest.raises(TypeError, match="async with"), counter.transaction():
+        pass
+
+
 async def test_concurrent_transactions_lose_no_increment(counter: aio.Graph) -> None:
     async def increment(tx: aio.Transaction) -> None:
         first, second = await asyncio.gather(tx.query(VISITS), tx.query(VISITS))

@@ -1,4 +1,5 @@
 import type * as api from "./api.js";
+import { invalid } from "./errors.js";
 import { newKey } from "./http.js";
 import { type Result, type Row, result, stream } from "./query.js";
 import { Reviews } from "./reviews.js";
@@ -75,6 +76,15 @@ export class Graph {
     }
 
     #query(cypher: string, parameters: object, options: QueryOptions) {
+        // In place of the parameters, such options would let a write reach main.
+        const misplaced = ["at", "readOnly"].find(
+            (name) => name in parameters && !cypher.replaceAll("`", "").includes(`$${name}`),
+        );
+        if (misplaced) {
+            throw invalid(
+                `The query has no parameter $${misplaced}: pass options third, as in query(cypher, {}, { at })`,
+            );
+        }
         const { signal, idempotencyKey = options.readOnly ? undefined : newKey(), ...fields } = options;
         const body = { ...fields, cypher, parameters: encodeParameters(parameters) };
         return { path: this.#path("query"), body, signal, idempotencyKey, idIn: "body" as const };

@@ -170,9 +170,13 @@ export class Transaction {
         if (cause instanceof HedgerowError && cause.code === CONFLICT) {
             throw cause;
         }
+        const detail =
+            cause instanceof Error
+                ? `The transaction was rolled back after an error: ${cause.message}`
+                : "The transaction has ended: begin another one";
         throw this.#signal?.aborted && this.#rolledBack && this.#state === "ended"
             ? cancelled(this.#signal, false)
-            : failure(InvalidRequestError, "wrong_state", "The transaction has ended: begin another one", { cause });
+            : failure(InvalidRequestError, "wrong_state", detail, { cause });
     }
 }
 

@@ -24,6 +24,12 @@ test("a stream that is left early ends its query", async (context) => {
     await idle();
 });
 
+test("options in place of the parameters do not reach main", async () => {
+    await assert.rejects(graph.query("CREATE (:Misplaced)", { at: "b" }), { code: "invalid_request" });
+    assert.equal(await count("Misplaced"), 0);
+    assert.deepEqual((await graph.query("RETURN $at AS at", { at: 1 })).rows, [{ at: 1 }]);
+});
+
 test("a stream yields its rows, then its error", async () => {
     let rows = 0;
     const read = async () => {

@@ -50,7 +50,16 @@ _WRAPPERS: dict[type, type[_Wrapper]] = {}
 _END = object()
 
 
-class Opening(Generic[T]):
+class _Async:
+    """Python's own errors for a forgotten ``async`` do not say what to do."""
+
+    def __enter__(self) -> None:
+        raise TypeError("The asyncio client needs 'async with', got 'with'")
+
+    def __exit__(self, *error: object) -> None: ...
+
+
+class Opening(_Async, Generic[T]):
     """Opens a client, transaction, stream or lock. Use it in ``async with``, or await it."""
 
     def __init__(self, call: Callable[[], Any]) -> None:
@@ -67,6 +76,9 @@ class Opening(Generic[T]):
 
     def __await__(self) -> Generator[Any, None, T]:
         return self._open().__await__()
+
+    def __aiter__(self) -> None:
+        raise TypeError("A stream must be opened first: async with graph.stream(…) as rows")
 
     async def __aenter__(self) -> Any:
         self._opened = await self._open()
@@ -145,7 +157,7 @@ class _Wrapper:
         return f"aio.{self._sync!r}"
 
 
-class _Scope(_Wrapper):
+class _Scope(_Wrapper, _Async):
     async def __aenter__(self) -> Any:
         return self
 
@@ -186,7 +198,9 @@ class Graph(_Wrapper, of=graph.Graph):
             begun = await self.transaction(**keywords)
             try:
                 async with begun:
-                    return await function(begun)
+                    if not inspect.isawaitable(pending := function(begun)):
+                        raise TypeError("The function must be async, and await its statements")
+                    return await pending
             except ConflictError as error:
                 pause = retries.pause_after(error, begun._sync)
             await asyncio.sleep(pause)

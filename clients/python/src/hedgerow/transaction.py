@@ -8,7 +8,7 @@ import time
 import weakref
 from collections.abc import Callable, Mapping
 from contextlib import suppress
-from types import TracebackType
+from types import CoroutineType, TracebackType
 from typing import Any, TypeVar
 
 from ._durations import timeout_milliseconds
@@ -224,7 +224,13 @@ def run_retrying(
         transaction = begin()
         try:
             with transaction:
-                return work(transaction)
+                result = work(transaction)
+                if isinstance(result, CoroutineType):
+                    result.close()
+                    raise TypeError(
+                        "The function must not be async: use the client of hedgerow.aio"
+                    )
+                return result
         except ConflictError as error:
             pause = retries.pause_after(error, transaction)
         time.sleep(pause)

@@ -136,7 +136,7 @@ final class MergeRules {
     private static HedgerowException unseen(StoredReview review, String what, String field) {
         return HedgerowException.of(
                 Failure.PRECONDITION_FAILED,
-                "The review %s %s; nothing was changed. Read it again: 'hedgerow review show' prints the command with its --if-version, and in Python, reviews.get() returns the version to pass. Over REST, send %s"
+                "The review %s %s; nothing was changed. Read it again: 'hedgerow review show' prints the command with its --if-version, and in Python and TypeScript, reviews.get() returns the version to pass. Over REST, send %s"
                         .formatted(review.id(), what, field));
     }
 

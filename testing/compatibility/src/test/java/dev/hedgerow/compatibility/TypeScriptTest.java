@@ -47,6 +47,7 @@ final class TypeScriptTest {
                 run(
                         file("server/console/node_modules/.bin/tsc"),
                         "--strict",
+                        "--noUncheckedIndexedAccess",
                         "--module",
                         "nodenext",
                         "--lib",
