@@ -1,5 +1,6 @@
 package dev.hedgerow.cypher;
 
+import dev.hedgerow.cypher.value.Lists;
 import dev.hedgerow.kernel.FloatList;
 import dev.hedgerow.kernel.HeapSize;
 import dev.hedgerow.kernel.TableHash;
@@ -34,7 +35,7 @@ public final class VectorValue implements HeapSize, TableHash.Hashable {
         if (value instanceof VectorValue vector) {
             return vector.elements.clone();
         }
-        if (!(value instanceof List<?> list) || list.isEmpty()) {
+        if (!(Lists.view(value) instanceof List<?> list) || list.isEmpty()) {
             return null;
         }
         if (list instanceof FloatList floats) {

@@ -386,7 +386,8 @@ public final class OpenValues {
 
     /**
      * A short text that two values share exactly if Cypher takes them as equal, so 1 and 1.0 have
-     * the same. It resembles their literal. A long one ends with its SHA-256 instead.
+     * the same; only a byte array differs from the list of its bytes. It resembles their literal. A
+     * long one ends with its SHA-256 instead.
      */
     public static String canonical(Object value) {
         String text = literal(value);

@@ -3,6 +3,7 @@ package dev.hedgerow.cypher.function;
 import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.NodeValue;
 import dev.hedgerow.cypher.RelationshipValue;
+import dev.hedgerow.cypher.value.Lists;
 import dev.hedgerow.cypher.value.Properties;
 import dev.hedgerow.cypher.value.ValueFormat;
 import java.util.Arrays;
@@ -19,7 +20,7 @@ public final class Arguments {
     }
 
     public static List<?> list(String function, @Nullable Object value) {
-        return require(List.class, function, value);
+        return require(List.class, function, Lists.view(value));
     }
 
     /** A map, or the properties of an entity. */

@@ -11,6 +11,7 @@ import dev.hedgerow.cypher.value.Budget;
 import dev.hedgerow.cypher.value.Comparisons;
 import dev.hedgerow.cypher.value.GroupKey;
 import dev.hedgerow.cypher.value.ListValue;
+import dev.hedgerow.cypher.value.Lists;
 import dev.hedgerow.cypher.value.RangeList;
 import dev.hedgerow.cypher.value.ValueFormat;
 import dev.hedgerow.kernel.ValueMap;
@@ -30,11 +31,11 @@ public final class ListFunctions {
         registry.add(
                 "size(value: LIST | STRING | VECTOR): INTEGER",
                 "The number of elements, code points or dimensions.",
-                (_, a) -> size(a[0]));
+                (_, a) -> size(Lists.view(a[0])));
         registry.add(
                 "isEmpty(value: LIST | STRING | MAP): BOOLEAN",
                 "Whether the value has no elements.",
-                (_, a) -> isEmpty(a[0]));
+                (_, a) -> isEmpty(Lists.view(a[0])));
         registry.add(
                 "head(list: LIST): ANY",
                 "The first element; null for an empty list.",
@@ -46,7 +47,8 @@ public final class ListFunctions {
         registry.add(
                 "tail(list: LIST): LIST",
                 "All elements but the first.",
-                (context, a) -> tail(list("tail", a[0]), context.budget()));
+                (context, a) ->
+                        tail(Lists.elements(Objects.requireNonNull(a[0])), context.budget()));
         registry.add(
                 "reverse(value: LIST | STRING): LIST | STRING",
                 "The value in reverse order.",
@@ -58,7 +60,7 @@ public final class ListFunctions {
         registry.add(
                 "cardinality(value: LIST | MAP | PATH): INTEGER",
                 "The number of elements, entries, or nodes and relationships.",
-                (_, a) -> cardinality(a[0]));
+                (_, a) -> cardinality(Lists.view(a[0])));
         registerCollections(registry);
     }
 
@@ -158,7 +160,7 @@ public final class ListFunctions {
     public static ListValue flatten(List<?> list, int depth, ListValue flat, Budget budget) {
         for (Object each : list) {
             budget.step();
-            if (depth > 0 && each instanceof List<?> inner) {
+            if (depth > 0 && Lists.view(each) instanceof List<?> inner) {
                 flatten(inner, depth - 1, flat, budget);
             } else {
                 flat.append(each, budget);

@@ -2,6 +2,7 @@ package dev.hedgerow.cypher.function;
 
 import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.VectorValue;
+import dev.hedgerow.cypher.value.Lists;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -125,7 +126,7 @@ final class VectorFunctions {
             }
             return elements;
         }
-        if (value instanceof List<?> list) {
+        if (Lists.view(value) instanceof List<?> list) {
             context.budget().admit(8L * list.size());
             var elements = new double[list.size()];
             for (int i = 0; i < elements.length; i++) {

@@ -9,6 +9,7 @@ import dev.hedgerow.cypher.execution.Slot;
 import dev.hedgerow.cypher.execution.SlotBits;
 import dev.hedgerow.cypher.execution.SlotSet;
 import dev.hedgerow.cypher.execution.Step;
+import dev.hedgerow.cypher.value.Lists;
 import java.util.BitSet;
 import java.util.Iterator;
 import java.util.List;
@@ -67,12 +68,7 @@ public record Unwind(CompiledExpression list, Slot element) implements Step {
                     return false;
                 }
                 Object value = list.evaluator().value(execution, in, row);
-                elements =
-                        switch (value) {
-                            case null -> List.of().iterator();
-                            case List<?> each -> each.iterator();
-                            default -> List.of(value).iterator();
-                        };
+                elements = (value == null ? List.of() : Lists.elements(value)).iterator();
                 return true;
             }
         };

@@ -28,6 +28,7 @@ import dev.hedgerow.cypher.ast.Expression.UnaryOperation;
 import dev.hedgerow.cypher.ast.Expression.Variable;
 import dev.hedgerow.cypher.ast.ExpressionText;
 import dev.hedgerow.cypher.ast.LabelExpression;
+import dev.hedgerow.cypher.ast.Position;
 import dev.hedgerow.cypher.ast.UnaryOperator;
 import dev.hedgerow.cypher.execution.CompiledExpression;
 import dev.hedgerow.cypher.execution.Conditions;
@@ -40,6 +41,7 @@ import dev.hedgerow.cypher.predicate.OperatorCompiler;
 import dev.hedgerow.cypher.semantic.ExpressionPositions;
 import dev.hedgerow.cypher.value.Comparisons;
 import dev.hedgerow.cypher.value.ListValue;
+import dev.hedgerow.cypher.value.Lists;
 import dev.hedgerow.cypher.value.MapValue;
 import dev.hedgerow.cypher.value.NumberOperations;
 import dev.hedgerow.cypher.value.Properties;
@@ -172,7 +174,7 @@ final class ExpressionCompiler {
     private Evaluator comprehension(ListComprehension list, Scope scope, BitSet reads) {
         Slot slot = context.slot(Slot.Kind.VALUE);
         Scope inner = scope.with(list.variable().name(), slot);
-        Evaluator elements = compile(list.list(), scope, reads);
+        Evaluator elements = listOperand(list.list(), scope, reads);
         int before = compiled;
         Evaluator where = optional(list.where(), inner, reads);
         Evaluator result = optional(list.result(), inner, reads);
@@ -183,12 +185,30 @@ final class ExpressionCompiler {
     private Evaluator quantifier(Quantifier quantifier, Scope scope, BitSet reads) {
         Slot slot = context.slot(Slot.Kind.VALUE);
         Scope inner = scope.with(quantifier.variable().name(), slot);
-        Evaluator elements = compile(quantifier.list(), scope, reads);
+        Evaluator elements = listOperand(quantifier.list(), scope, reads);
         int before = compiled;
         Evaluator where = optional(quantifier.where(), inner, reads);
         reads.clear(slot.index());
         return new ListEvaluators.Quantified(
                 quantifier.kind(), slot, elements, where, costSince(before));
+    }
+
+    /** As in Neo4j, a parameter is never a list of one, because its caller has made a mistake. */
+    private Evaluator listOperand(Expression list, Scope scope, BitSet reads) {
+        if (!(list instanceof Parameter(String name, Position at))) {
+            return compile(list, scope, reads);
+        }
+        return (execution, _, _) -> {
+            Object value = execution.parameter(name);
+            if (value != null && !(Lists.view(value) instanceof List)) {
+                throw CypherError.INVALID_ARGUMENT_TYPE.at(
+                        at,
+                        CypherError.Type.TYPE,
+                        "The parameter $%s must be a list, got %s."
+                                .formatted(name, ValueFormat.described(value)));
+            }
+            return value;
+        };
     }
 
     private int costSince(int before) {
@@ -228,7 +248,7 @@ final class ExpressionCompiler {
     }
 
     private Evaluator slice(Slice slice, Scope scope, BitSet reads) {
-        Evaluator target = compile(slice.target(), scope, reads);
+        Evaluator target = listOperand(slice.target(), scope, reads);
         Evaluator from = optional(slice.from(), scope, reads);
         Evaluator to = optional(slice.to(), scope, reads);
         return (x, batch, row) ->
@@ -262,8 +282,11 @@ final class ExpressionCompiler {
 
     private Evaluator binary(BinaryOperation operation, Scope scope, BitSet reads) {
         Evaluator left = compile(operation.left(), scope, reads);
-        Evaluator right = compile(operation.right(), scope, reads);
         BinaryOperator operator = operation.operator();
+        Evaluator right =
+                operator == BinaryOperator.IN
+                        ? listOperand(operation.right(), scope, reads)
+                        : compile(operation.right(), scope, reads);
         return switch (operator) {
             case AND ->
                     (x, batch, row) -> {
@@ -387,7 +410,7 @@ final class ExpressionCompiler {
                 scope.with(reduce.accumulator().name(), accumulator)
                         .with(reduce.variable().name(), element);
         Evaluator initial = compile(reduce.initial(), scope, reads);
-        Evaluator list = compile(reduce.list(), scope, reads);
+        Evaluator list = listOperand(reduce.list(), scope, reads);
         int before = compiled;
         Evaluator step = compile(reduce.step(), inner, reads);
         reads.clear(accumulator.index());

@@ -9,6 +9,7 @@ import dev.hedgerow.cypher.execution.Execution;
 import dev.hedgerow.cypher.execution.Slot;
 import dev.hedgerow.cypher.value.Budget;
 import dev.hedgerow.cypher.value.ListValue;
+import dev.hedgerow.cypher.value.Lists;
 import dev.hedgerow.cypher.value.ValueFormat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -20,14 +21,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class ListEvaluators {
     private ListEvaluators() {}
-
-    static List<?> elements(Object value) {
-        if (value instanceof List<?> list) {
-            return list;
-        }
-        throw CypherError.INVALID_ARGUMENT_TYPE.of(
-                CypherError.Type.TYPE, "%s is not a list.".formatted(ValueFormat.described(value)));
-    }
 
     /** {@code [x IN list WHERE condition | result]}. */
     record Comprehension(
@@ -45,7 +38,7 @@ final class ListEvaluators {
             }
             @Nullable Object[] column = batch.values(element.index());
             var results = new ListValue();
-            for (Object each : elements(value)) {
+            for (Object each : Lists.elements(value)) {
                 execution.budget().step(cost);
                 column[row] = each;
                 if (where == null || Conditions.isTrue(where.value(execution, batch, row))) {
@@ -72,7 +65,7 @@ final class ListEvaluators {
             int yes = 0;
             int no = 0;
             int unknown = 0;
-            for (Object each : elements(value)) {
+            for (Object each : Lists.elements(value)) {
                 execution.budget().step(cost);
                 column[row] = each;
                 Boolean holds =
@@ -115,7 +108,7 @@ final class ListEvaluators {
                 return null;
             }
             Object result = initial.value(execution, batch, row);
-            for (Object each : elements(value)) {
+            for (Object each : Lists.elements(value)) {
                 execution.budget().step(cost);
                 batch.values(accumulator.index())[row] = result;
                 batch.values(element.index())[row] = each;
@@ -131,7 +124,7 @@ final class ListEvaluators {
         if (target == null || from == null || to == null) {
             return null;
         }
-        List<?> list = elements(target);
+        List<?> list = Lists.elements(target);
         int first = bound(from, list.size());
         int last = bound(to, list.size());
         return first >= last ? List.of() : ListValue.slice(list, first, last, budget);

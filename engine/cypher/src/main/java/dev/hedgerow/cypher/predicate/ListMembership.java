@@ -9,6 +9,7 @@ import dev.hedgerow.cypher.value.Budget;
 import dev.hedgerow.cypher.value.Operators;
 import dev.hedgerow.cypher.value.Reservation;
 import dev.hedgerow.cypher.value.ValueIds;
+import dev.hedgerow.kernel.ByteArray;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,9 @@ public record ListMembership(
         private @Nullable ValueIds members;
         private boolean hasNull;
 
+        /** A list is not hashed, but can equal a byte array. */
+        private boolean hasList;
+
         Searched(Budget budget) {
             this.memory = new Reservation(budget);
         }
@@ -56,9 +60,11 @@ public record ListMembership(
                     && elements.size() <= HASHED_MAX) {
                 members = new ValueIds(memory);
                 hasNull = false;
+                hasList = false;
                 for (Object each : elements) {
                     memory.budget().step();
                     hasNull |= each == null;
+                    hasList |= each instanceof List;
                     if (isHashable(each)) {
                         var _ = members.add(each);
                     }
@@ -91,7 +97,9 @@ public record ListMembership(
                         ? searched.list
                         : list.value(execution, batch, row);
         ValueIds members = searched.members(elements);
-        if (members != null && isHashable(wanted)) {
+        if (members != null
+                && isHashable(wanted)
+                && !(searched.hasList && wanted instanceof ByteArray)) {
             return members.find(wanted) >= 0
                     ? (Boolean) true
                     : searched.hasNull ? null : (Boolean) false;

@@ -11,11 +11,13 @@ import dev.hedgerow.cypher.execution.Execution;
 import dev.hedgerow.cypher.function.NestedQuery;
 import dev.hedgerow.cypher.value.Budget;
 import dev.hedgerow.cypher.value.ListValue;
+import dev.hedgerow.cypher.value.Lists;
 import dev.hedgerow.cypher.value.MapValue;
 import dev.hedgerow.cypher.value.Properties;
 import dev.hedgerow.cypher.value.RangeList;
 import dev.hedgerow.cypher.value.Reservation;
 import dev.hedgerow.cypher.value.ValueFormat;
+import dev.hedgerow.kernel.ByteArray;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -170,7 +172,11 @@ public final class Call {
 
     /** The elements of an argument; null has none. */
     public List<?> list(int index) {
-        return value(index) == null ? List.of() : get(List.class, index);
+        return value(index) == null
+                ? List.of()
+                : value(index) instanceof ByteArray array
+                        ? Lists.elements(array)
+                        : get(List.class, index);
     }
 
     /** The entries of an argument; null has none. */

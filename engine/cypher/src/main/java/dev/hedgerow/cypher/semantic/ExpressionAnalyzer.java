@@ -27,6 +27,7 @@ import dev.hedgerow.cypher.ast.Expression.Subscript;
 import dev.hedgerow.cypher.ast.Expression.UnaryOperation;
 import dev.hedgerow.cypher.ast.Expression.Variable;
 import dev.hedgerow.cypher.ast.ExpressionTree;
+import dev.hedgerow.cypher.ast.Position;
 import dev.hedgerow.cypher.ast.UnaryOperator;
 import dev.hedgerow.cypher.value.Budget;
 import java.util.List;
@@ -98,6 +99,7 @@ final class ExpressionAnalyzer {
             }
             case Slice(Expression target, Expression from, Expression to) -> {
                 check(target, variables);
+                requireList("A slice", target, ExpressionPositions.of(target), variables);
                 check(from, variables);
                 check(to, variables);
             }
@@ -124,6 +126,7 @@ final class ExpressionAnalyzer {
             case Reduce reduce -> {
                 check(reduce.initial(), variables);
                 check(reduce.list(), variables);
+                requireList("IN", reduce.list(), reduce.variable().position(), variables);
                 refuseAggregates(reduce.step());
                 check(reduce.step(), variables.with(reduce.accumulator()).with(reduce.variable()));
             }
@@ -151,6 +154,7 @@ final class ExpressionAnalyzer {
 
     private void quantifier(Quantifier quantifier, Variables variables) {
         check(quantifier.list(), variables);
+        requireList("IN", quantifier.list(), quantifier.variable().position(), variables);
         if (quantifier.where() == null) {
             throw CypherError.UNEXPECTED_SYNTAX.at(
                     quantifier.variable().position(),
@@ -164,6 +168,7 @@ final class ExpressionAnalyzer {
 
     private void comprehension(ListComprehension list, Variables variables) {
         check(list.list(), variables);
+        requireList("IN", list.list(), list.variable().position(), variables);
         Shape shape = shapes().of(list.list(), variables).element();
         Variables inner = variables.with(list.variable(), StaticType.ANY, shape);
         refuseAggregates(list.where());
@@ -225,11 +230,16 @@ final class ExpressionAnalyzer {
             refuseSimple(operation, type(operation.right(), variables));
         }
         if (operation.operator() == BinaryOperator.IN) {
-            StaticType list = type(operation.right(), variables);
-            if (list != StaticType.ANY && !list.isList()) {
-                throw CypherError.INVALID_ARGUMENT_TYPE.at(
-                        operation.position(), "IN needs a list, not a %s.".formatted(list));
-            }
+            requireList("IN", operation.right(), operation.position(), variables);
+        }
+    }
+
+    /** Only a value whose type is not known before the query runs counts as a list of one. */
+    private void requireList(String operator, Expression list, Position at, Variables variables) {
+        StaticType type = type(list, variables);
+        if (type != StaticType.ANY && !type.isList()) {
+            throw CypherError.INVALID_ARGUMENT_TYPE.at(
+                    at, "%s needs a list, not a %s.".formatted(operator, type));
         }
     }
 

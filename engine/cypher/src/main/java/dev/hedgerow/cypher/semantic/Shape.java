@@ -1,6 +1,7 @@
 package dev.hedgerow.cypher.semantic;
 
 import dev.hedgerow.cypher.ValueTypes;
+import dev.hedgerow.cypher.value.Lists;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -71,7 +72,7 @@ sealed interface Shape {
         private static final Set<String> NUMBERS = Set.of("INTEGER", "FLOAT", "DECIMAL", "NUMBER");
 
         static Type of(Object value) {
-            return new Type(ValueTypes.name(value), "", value);
+            return new Type(ValueTypes.name(Lists.view(value)), "", value);
         }
 
         boolean isNumber() {

@@ -10,6 +10,7 @@ import dev.hedgerow.cypher.execution.SlotBits;
 import dev.hedgerow.cypher.execution.SlotSet;
 import dev.hedgerow.cypher.execution.Step;
 import dev.hedgerow.cypher.execution.SubqueryRun;
+import dev.hedgerow.cypher.value.Lists;
 import java.util.BitSet;
 import java.util.List;
 
@@ -57,7 +58,7 @@ public record Foreach(CompiledExpression list, Slot element, QueryPlan clauses) 
         if (value == null) {
             return;
         }
-        for (Object each : value instanceof List<?> elements ? elements : List.of(value)) {
+        for (Object each : Lists.elements(value)) {
             batch.values(element.index())[row] = each;
             run.open(batch, row);
             while (run.next() != null) {

@@ -6,6 +6,7 @@ import dev.hedgerow.cypher.PathValue;
 import dev.hedgerow.cypher.PointValue;
 import dev.hedgerow.cypher.RelationshipValue;
 import dev.hedgerow.cypher.ast.ComparisonOperator;
+import dev.hedgerow.kernel.ByteArray;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
@@ -50,6 +51,12 @@ public final class Comparisons {
                             first.keySet().stream().<@Nullable Object>map(second::get).iterator())
                     : (Boolean) false;
         }
+        if (left instanceof ByteArray != right instanceof ByteArray) {
+            return (Lists.view(left) instanceof List<?> first
+                            && Lists.view(right) instanceof List<?> second)
+                    ? equal(first, second)
+                    : (Boolean) false;
+        }
         return left.equals(right);
     }
 
@@ -82,7 +89,8 @@ public final class Comparisons {
                     && !NumberOperations.isNaN(second)
                     && operator.accepts(NumberOperations.compare(first, second));
         }
-        if (left instanceof List<?> first && right instanceof List<?> second) {
+        if (Lists.view(left) instanceof List<?> first
+                && Lists.view(right) instanceof List<?> second) {
             Difference difference = difference(first, second);
             return difference == null ? (Boolean) operator.accepts(0) : difference.holds(operator);
         }
@@ -187,7 +195,9 @@ public final class Comparisons {
             case NodeValue first -> Long.compare(first.number(), ((NodeValue) right).number());
             case RelationshipValue first ->
                     Long.compare(first.number(), ((RelationshipValue) right).number());
-            case List<?> first -> lists(first, (List<?>) right);
+            case ByteArray first when right instanceof ByteArray second ->
+                    Arrays.compare(first.bytes(), second.bytes());
+            case List<?> _, ByteArray _ -> lists(Lists.elements(left), Lists.elements(right));
             case Map<?, ?> first -> maps(first, (Map<?, ?>) right);
             case PathValue first -> lists(elements(first), elements((PathValue) right));
             case PointValue first -> points(first, (PointValue) right);
@@ -204,7 +214,7 @@ public final class Comparisons {
             case Map<?, ?> _ -> 0;
             case NodeValue _ -> 1;
             case RelationshipValue _ -> 2;
-            case List<?> _ -> 3;
+            case List<?> _, ByteArray _ -> 3;
             case PathValue _ -> 4;
             case PointValue _ -> 5;
             case ZonedDateTime _ -> 6;

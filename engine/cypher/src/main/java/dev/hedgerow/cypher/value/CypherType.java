@@ -33,7 +33,6 @@ public record CypherType(List<Member> members, boolean nullable) {
                     "NODE",
                     "RELATIONSHIP",
                     "VECTOR",
-                    "BYTES",
                     "MAP",
                     "LIST",
                     "PATH",
@@ -65,7 +64,7 @@ public record CypherType(List<Member> members, boolean nullable) {
         private boolean accepts(Object value, Budget budget) {
             CypherType inner = element;
             if (inner != null) {
-                return value instanceof List<?> list
+                return Lists.view(value) instanceof List<?> list
                         && list.stream().allMatch(each -> inner.accepts(each, budget));
             }
             return name.equals("ANY")
@@ -98,7 +97,6 @@ public record CypherType(List<Member> members, boolean nullable) {
         all.addAll(
                 List.of(
                         named("VECTOR"),
-                        named("BYTES"),
                         union(List.of(named("INTEGER"), named("FLOAT"))).notNull().list()));
         return union(all);
     }
@@ -134,7 +132,7 @@ public record CypherType(List<Member> members, boolean nullable) {
     /** The most precise type of a value. */
     public static CypherType of(@Nullable Object value, Budget budget) {
         budget.step(16);
-        return switch (value) {
+        return switch (Lists.view(value)) {
             case null -> NULL;
             case List<?> list -> {
                 CypherType element = NULL.notNull();

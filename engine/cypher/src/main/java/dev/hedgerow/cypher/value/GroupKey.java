@@ -1,5 +1,6 @@
 package dev.hedgerow.cypher.value;
 
+import dev.hedgerow.kernel.ByteArray;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +43,10 @@ public final class GroupKey {
                     keys.add(of(element, budget));
                 }
                 yield keys;
+            }
+            case ByteArray array -> {
+                budget.visit(array);
+                yield Lists.elements(array);
             }
             case Map<?, ?> map -> {
                 var keys = new TreeMap<Object, Object>();

@@ -34,7 +34,7 @@ public final class Operators {
                     left instanceof String text && right instanceof String part
                             ? part.isEmpty() || new TextSearch(part, budget).find(text, 0) >= 0
                             : null;
-            case ADD, CONCATENATE -> add(operator, left, right, budget);
+            case ADD, CONCATENATE -> add(operator, Lists.view(left), Lists.view(right), budget);
             default -> left == null || right == null ? null : compute(operator, left, right);
         };
     }
@@ -45,13 +45,9 @@ public final class Operators {
         if (list == null) {
             return null;
         }
-        if (!(list instanceof List<?> elements)) {
-            throw CypherError.INVALID_ARGUMENT_TYPE.of(
-                    "IN needs a list, not %s.".formatted(ValueFormat.described(list)));
-        }
         boolean unknown = false;
         boolean large = !(element instanceof Long || element instanceof Double);
-        for (Object each : elements) {
+        for (Object each : Lists.elements(list)) {
             budget.step();
             if (large) {
                 budget.visit(element);
@@ -94,12 +90,8 @@ public final class Operators {
     }
 
     private static void append(ListValue list, Object value, Budget budget) {
-        if (value instanceof List<?> elements) {
-            for (Object each : elements) {
-                list.append(each, budget);
-            }
-        } else {
-            list.append(value, budget);
+        for (Object each : Lists.elements(value)) {
+            list.append(each, budget);
         }
     }
 

@@ -37,7 +37,7 @@ public final class Properties {
         if (target == null || index == null) {
             return null;
         }
-        if (target instanceof List<?> list) {
+        if (Lists.view(target) instanceof List<?> list) {
             if (!(index instanceof Long number)) {
                 throw CypherError.INVALID_ARGUMENT_TYPE.of(
                         CypherError.Type.TYPE,
