@@ -290,14 +290,14 @@ public final class Cypher {
                         return new Parsed(
                                 GqFile.translate(text, vocabulary, budget),
                                 QueryMode.RUN,
-                                new Source(text, List.of()));
+                                new Source(text, List.of(), List.of()));
                     }
                     QueryMode.Text parts = QueryMode.of(text);
                     CypherParser.Parsed parsed = CypherParser.parse(parts.query(), budget);
                     return new Parsed(
                             CommandCalls.recognized(parsed.statement(), procedures),
                             parts.mode(),
-                            new Source(text, parsed.databases()));
+                            new Source(text, parsed.databases(), parsed.parameters()));
                 });
     }
 
@@ -361,12 +361,19 @@ public final class Cypher {
 
     /**
      * @param databases the names after {@code USE}
+     * @param parameters those that a run must have
      */
-    private record Source(String text, List<String> databases) {}
+    private record Source(
+            String text, List<String> databases, List<Expression.Parameter> parameters) {}
 
     private PreparedQuery.Origin origin(Source source, Set<Procedure.Mode> calls) {
         return new PreparedQuery.Origin(
-                environment, procedures, source.text(), source.databases(), calls);
+                environment,
+                procedures,
+                source.text(),
+                source.databases(),
+                source.parameters(),
+                calls);
     }
 
     private <T> T budgeted(
@@ -422,7 +429,7 @@ public final class Cypher {
                                             Warnings.NONE,
                                             QueryMode.RUN,
                                             origin(
-                                                    new Source(source.text(), List.of()),
+                                                    new Source(source.text(), List.of(), List.of()),
                                                     Set.of())));
         }
         return new PreparedQuery(

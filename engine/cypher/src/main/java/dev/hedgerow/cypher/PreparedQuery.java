@@ -1,6 +1,7 @@
 package dev.hedgerow.cypher;
 
 import dev.hedgerow.cypher.ast.Definition;
+import dev.hedgerow.cypher.ast.Expression.Parameter;
 import dev.hedgerow.cypher.ast.Position;
 import dev.hedgerow.cypher.batch.BatchedQuery;
 import dev.hedgerow.cypher.execution.Execution;
@@ -90,6 +91,7 @@ public final class PreparedQuery {
      * What a query has from its engine and its text.
      *
      * @param databases the names after {@code USE}
+     * @param parameters those that a run must have, whether or not a row reaches them
      * @param calls the modes of its procedures
      */
     record Origin(
@@ -97,6 +99,7 @@ public final class PreparedQuery {
             Procedures procedures,
             String text,
             List<String> databases,
+            List<Parameter> parameters,
             Set<Procedure.Mode> calls) {}
 
     PreparedQuery(
@@ -204,6 +207,7 @@ public final class PreparedQuery {
             Transactions transactions,
             Map<String, @Nullable Object> parameters,
             QueryLimits limits) {
+        Execution.requireParameters(origin.parameters(), parameters);
         return Objects.requireNonNull(batches)
                 .run(transactions, parameters, budget(limits), environment.clock());
     }
@@ -288,6 +292,7 @@ public final class PreparedQuery {
                                     : "IN TRANSACTIONS commits by itself, so it cannot run inside of another transaction")
                             + ", only in an implicit transaction.");
         }
+        Execution.requireParameters(origin.parameters(), parameters);
         Budget budget = budget(limits);
         var context =
                 new CallContext(

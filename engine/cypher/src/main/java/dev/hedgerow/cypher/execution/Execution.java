@@ -7,6 +7,7 @@ import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.cypher.GraphData.PropertyReader;
 import dev.hedgerow.cypher.ValueVector;
 import dev.hedgerow.cypher.Writes;
+import dev.hedgerow.cypher.ast.Expression.Parameter;
 import dev.hedgerow.cypher.function.CallContext;
 import dev.hedgerow.cypher.value.Budget;
 import dev.hedgerow.kernel.ResourceAccount;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** One run of a query: its graph, parameters and limits. Used by one thread. */
@@ -21,6 +23,10 @@ public final class Execution {
     private static final int FIRST_ROWS = 64;
 
     private static final int ROWS_MIN = 4;
+
+    /** Libraries for Neo4j look for the first two words. */
+    private static final String EXPECTED =
+            "Expected parameter(s): %s. Pass a value or null for each.";
 
     private final GraphData graph;
     private final Map<String, @Nullable Object> parameters;
@@ -215,10 +221,24 @@ public final class Execution {
     public @Nullable Object parameter(String name) {
         Object value = parameters.get(name);
         if (value == null && !parameters.containsKey(name)) {
-            throw CypherError.MISSING_PARAMETER.of(
-                    "The parameter $%s has no value.".formatted(name));
+            throw CypherError.MISSING_PARAMETER.of(EXPECTED.formatted(name));
         }
         return value;
+    }
+
+    /** Fails at the first parameter that has no value, and names all of them. */
+    public static void requireParameters(
+            List<Parameter> used, Map<String, ? extends @Nullable Object> given) {
+        for (Parameter each : used) {
+            if (!given.containsKey(each.name())) {
+                String names =
+                        used.stream()
+                                .map(Parameter::name)
+                                .filter(name -> !given.containsKey(name))
+                                .collect(Collectors.joining(", "));
+                throw CypherError.MISSING_PARAMETER.at(each.position(), EXPECTED.formatted(names));
+            }
+        }
     }
 
     /** All parameters of the request. */

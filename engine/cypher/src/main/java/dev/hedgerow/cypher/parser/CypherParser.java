@@ -1,12 +1,13 @@
 package dev.hedgerow.cypher.parser;
 
 import dev.hedgerow.cypher.CypherError;
+import dev.hedgerow.cypher.ast.Expression.Parameter;
 import dev.hedgerow.cypher.ast.Position;
 import dev.hedgerow.cypher.ast.Statement;
 import dev.hedgerow.cypher.value.Budget;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -45,8 +46,9 @@ public final class CypherParser {
 
     /**
      * @param databases the names after {@code USE}
+     * @param parameters the first use of each, in the order of the text
      */
-    public record Parsed(Statement statement, List<String> databases) {}
+    public record Parsed(Statement statement, List<String> databases, List<Parameter> parameters) {}
 
     /**
      * Reads one statement.
@@ -85,30 +87,45 @@ public final class CypherParser {
     }
 
     private static Parsed parsed(String text, Budget budget) {
-        StatementContext statement = statement(text, budget);
+        CommonTokenStream tokens = tokens(text, budget);
+        StatementContext statement = statement(tokens, budget);
         var clauses = new ClauseBuilder(budget);
         Statement parsed =
                 statement.command() == null
                         ? clauses.statement(statement.queryWithLocalDefinitions())
                         : new DefinitionBuilder(clauses).definition(statement.command());
-        return new Parsed(parsed, clauses.databases());
+        return new Parsed(parsed, clauses.databases(), parameters(tokens.getTokens()));
     }
 
     /** The names of the parameters in a text, in their order. The text can have errors. */
     public static List<String> parameters(String text, Budget budget) {
-        var names = new LinkedHashSet<String>();
-        int before = Token.EOF;
-        for (Token token : tokens(text, budget).getTokens()) {
-            if (before == Cypher25Lexer.DOLLAR && token.getType() != Token.EOF) {
-                names.add(ExpressionBuilder.unquoted(token.getText()));
-            }
-            before = token.getType();
-        }
-        return List.copyOf(names);
+        return parameters(tokens(text, budget).getTokens()).stream().map(Parameter::name).toList();
     }
 
-    private static StatementContext statement(String text, Budget budget) {
-        CommonTokenStream tokens = tokens(text, budget);
+    private static List<Parameter> parameters(List<Token> tokens) {
+        var first = new LinkedHashMap<String, Parameter>();
+        // the last token is the end of the text
+        for (int i = 1; i < tokens.size() - 1; i++) {
+            if (tokens.get(i - 1).getType() == Cypher25Lexer.DOLLAR && !isDynamicLabel(tokens, i)) {
+                String name = ExpressionBuilder.unquoted(tokens.get(i).getText());
+                first.putIfAbsent(name, new Parameter(name, SourcePositions.of(tokens.get(i - 1))));
+            }
+        }
+        return List.copyOf(first.values());
+    }
+
+    /**
+     * Whether the token after a dollar sign continues it as {@code $(}, {@code $all(} or {@code
+     * $any(}.
+     */
+    private static boolean isDynamicLabel(List<Token> tokens, int at) {
+        int type = tokens.get(at).getType();
+        return type == Cypher25Lexer.LPAREN
+                || ((type == Cypher25Lexer.ALL || type == Cypher25Lexer.ANY)
+                        && tokens.get(at + 1).getType() == Cypher25Lexer.LPAREN);
+    }
+
+    private static StatementContext statement(CommonTokenStream tokens, Budget budget) {
         checkTokens(tokens);
         StatementsContext tree = tree(tokens, budget);
         if (tree.statement().size() != 1) {

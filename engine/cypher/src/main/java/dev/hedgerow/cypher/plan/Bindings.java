@@ -4,6 +4,7 @@ import dev.hedgerow.cypher.ast.ComparisonOperator;
 import dev.hedgerow.cypher.ast.Expression;
 import dev.hedgerow.cypher.ast.Expression.Comparison;
 import dev.hedgerow.cypher.ast.Expression.Variable;
+import dev.hedgerow.cypher.ast.ExpressionTree;
 import dev.hedgerow.cypher.ast.Position;
 import dev.hedgerow.cypher.execution.Slot;
 import dev.hedgerow.cypher.execution.Step;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** The steps that match a query graph so far, with the variables that they bind. */
 final class Bindings {
@@ -114,6 +116,27 @@ final class Bindings {
      * @param isComplete whether the rows are whole matches; otherwise errors are deferred
      */
     void filter(double kept, boolean isComplete) {
+        filter(kept, isComplete, _ -> false);
+    }
+
+    /**
+     * Checks the conditions that need nothing of the patterns. A guard among them fails at once, so
+     * that a caller without the right is rejected whether or not anything matches.
+     */
+    void filterInput(boolean isComplete) {
+        filter(
+                context.rows(),
+                isComplete,
+                condition ->
+                        ExpressionTree.contains(
+                                condition,
+                                each ->
+                                        each instanceof Expression.FunctionCall call
+                                                && call.name()
+                                                        .equals("apoc.util.validatepredicate")));
+    }
+
+    private void filter(double kept, boolean isComplete, Predicate<Expression> isGuard) {
         List<Expression> ready =
                 conditions.take(variables -> variables.stream().allMatch(this::isKnown));
         double share =
@@ -121,7 +144,9 @@ final class Bindings {
         for (Expression condition : ready) {
             double before = context.rows();
             Slot error = null;
-            if (!(isComplete && conditions.isEmpty()) && !graph.cannotFail(condition)) {
+            if (!(isComplete && conditions.isEmpty())
+                    && !graph.cannotFail(condition)
+                    && !isGuard.test(condition)) {
                 error = context.errorSlot();
                 errors.add(error);
             }

@@ -40,7 +40,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Translates the {@link JoinOrder} of {@code MATCH} clauses into steps. Each predicate is checked
  * right after the step that binds its last variable, also if a seek or hash join has used it. Its
- * errors are raised only for whole matches, so that they do not depend on the join order.
+ * errors are raised only for whole matches, so that they do not depend on the join order; {@link
+ * Bindings#filterInput} has the exception.
  */
 final class MatchPlanner {
     private final PlanContext context;
@@ -140,7 +141,7 @@ final class MatchPlanner {
                         && graph.patterns().stream()
                                 .noneMatch(each -> each.mode() == Pattern.Mode.ACYCLIC);
         planner.bindKnown();
-        bindings.filter(context.rows(), movesComplete && order.moves().isEmpty());
+        bindings.filterInput(movesComplete && order.moves().isEmpty());
         planner.translate(order.moves(), movesComplete);
         graph.patterns().forEach(planner.links::path);
         bindings.filter(context.rows(), deferred == null);

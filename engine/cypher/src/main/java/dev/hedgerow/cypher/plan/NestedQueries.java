@@ -40,7 +40,9 @@ public final class NestedQueries implements NestedQuery.Factory {
     private static final int KEPT_TEXT_MAX = 10_000;
 
     private final Procedures procedures;
-    private final SequencedMap<Object, Planned> plans = new LinkedHashMap<>();
+    private final SequencedMap<Object, Prepared> plans = new LinkedHashMap<>();
+
+    private record Prepared(Planned planned, List<Expression.Parameter> parameters) {}
 
     public NestedQueries(Procedures procedures) {
         this.procedures = procedures;
@@ -54,15 +56,17 @@ public final class NestedQueries implements NestedQuery.Factory {
         List<String> variables =
                 text.bindsVariables() ? List.copyOf(text.parameters().keySet()) : List.of();
         List<Object> key = List.of(text.cypher(), variables);
-        Planned planned =
+        Prepared prepared =
                 Objects.requireNonNullElseGet(
                         plans.get(key), () -> plan(outer, text.cypher(), variables));
         if (text.cypher().length() <= KEPT_TEXT_MAX) {
-            plans.put(key, planned);
+            plans.put(key, prepared);
         }
         if (plans.size() > PLANS_MAX) {
             plans.pollFirstEntry();
         }
+        Execution.requireParameters(prepared.parameters(), text.parameters());
+        Planned planned = prepared.planned();
         QueryPlan plan = planned.plan();
         if (plan.isUpdate() && writer == null) {
             throw HedgerowException.of(
@@ -81,7 +85,7 @@ public final class NestedQueries implements NestedQuery.Factory {
         return new Run(plan, execution);
     }
 
-    private Planned plan(CallContext context, String cypher, List<String> variables) {
+    private Prepared plan(CallContext context, String cypher, List<String> variables) {
         Budget budget = context.budget();
         budget.admit(Math.min(TREE_BYTES_MAX, (long) TREE_BYTES * cypher.length()));
         QueryMode.Text parts = QueryMode.of(cypher);
@@ -98,8 +102,13 @@ public final class NestedQueries implements NestedQuery.Factory {
         if (!analysis.batches().isEmpty() || analysis.calls().contains(Procedure.Mode.SCHEMA)) {
             throw refused();
         }
-        return QueryPlanner.nested(
-                query, new Statistics(context.graph(), Set.of(), budget), procedures, budget);
+        return new Prepared(
+                QueryPlanner.nested(
+                        query,
+                        new Statistics(context.graph(), Set.of(), budget),
+                        procedures,
+                        budget),
+                parsed.parameters());
     }
 
     private static HedgerowException refused() {
