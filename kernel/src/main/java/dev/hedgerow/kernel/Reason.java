@@ -26,6 +26,9 @@ public enum Reason {
     DEADLOCK("deadlock"),
     /** The last commit that a query with {@code IN TRANSACTIONS} has made before it failed. */
     LAST_COMMIT("lastCommit"),
+    /** DEADLINE_EXCEEDED or LOCKED: the statement was waiting for a row lock. */
+    LOCK_WAIT("lockWait"),
+
     /** INVALID_REQUEST: a write in a request or a view that only reads. */
     READ_ONLY("readOnly"),
     /** SCHEMA_INVALID: the number of listed rows that prevent the change. */

@@ -5,7 +5,9 @@ import dev.hedgerow.kernel.HedgerowException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The database management system around the graph of a statement, as its caller sees it. {@code
@@ -22,6 +24,11 @@ public interface Dbms {
     /** Empty for the node itself. */
     default String user() {
         return "";
+    }
+
+    /** What the client has attached to its transaction. */
+    default Map<String, @Nullable Object> metadata() {
+        return Map.of();
     }
 
     default Catalog catalog() {
@@ -113,6 +120,12 @@ public interface Dbms {
 
         /** Creates an open graph, or a branch from the head of main. Fails with ALREADY_EXISTS. */
         void create(String database);
+
+        /**
+         * Deletes a graph, which can be undeleted, and gives its name to an empty open graph,
+         * atomically.
+         */
+        void replace(String graph);
 
         /** Deletes a graph, which can be undeleted, or one branch. */
         void drop(String database);

@@ -90,6 +90,7 @@ public record SchemaRule(
                 case Drop _ -> "DROP INDEX or CONSTRAINT";
                 case Call call -> call.procedure();
                 case CreateDatabase _ -> "CREATE DATABASE";
+                case ReplaceDatabase _ -> "CREATE OR REPLACE DATABASE";
                 case DropDatabase _ -> "DROP DATABASE";
                 case ChangeUser _ -> "CREATE, ALTER or DROP USER";
             };
@@ -120,6 +121,9 @@ public record SchemaRule(
 
         /** {@code CREATE DATABASE}. */
         record CreateDatabase(String name, boolean ifNotExists) implements OfDatabase {}
+
+        /** {@code CREATE OR REPLACE DATABASE}. */
+        record ReplaceDatabase(String name) implements OfDatabase {}
 
         /** {@code DROP DATABASE}. */
         record DropDatabase(String name, boolean ifExists) implements OfDatabase {}

@@ -218,6 +218,17 @@ final class SessionTest {
     }
 
     @Test
+    void replacedGraphIsEmpty() {
+        Session shop = db.createGraph("shop");
+        shop.run("CREATE ()");
+
+        shop.run("CREATE OR REPLACE DATABASE shop");
+
+        assertThat(db.graphs()).containsExactly("shop");
+        assertThat(count(db.session("shop"))).isZero();
+    }
+
+    @Test
     void deletedGraphEndsItsSessionsAndComesBack() {
         Session shop = db.createGraph("shop");
         shop.run("CREATE ()");

@@ -24,16 +24,7 @@ import java.util.function.Supplier;
 record UnlistedRestore(Core core, Principal principal, String name, Optional<Instant> at) {
     /** Runs a restore, and removes the rows that it leaves if it fails. */
     <T> T cleaningUp(Supplier<T> restore) {
-        try {
-            return restore.get();
-        } catch (HedgerowException e) {
-            try {
-                core.engine().deletion().removeUnlisted();
-            } catch (HedgerowException postponed) {
-                e.addSuppressed(postponed);
-            }
-            throw e;
-        }
+        return core.engine().deletion().cleaningUp(restore);
     }
 
     /** The caller runs this on the working memory of the principal. */

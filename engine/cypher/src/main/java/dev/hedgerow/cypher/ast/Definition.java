@@ -121,6 +121,7 @@ public record Definition(
             case Command.ChangeUser user -> user.with(text, user.passwords());
             case Command.CreateDatabase create ->
                     new Command.CreateDatabase(text, create.ifNotExists());
+            case Command.ReplaceDatabase _ -> new Command.ReplaceDatabase(text);
             case Command.DropDatabase drop -> new Command.DropDatabase(text, drop.ifExists());
         };
     }

@@ -297,7 +297,7 @@ final class AtomBuilder {
             if (each.TIMES() != null) {
                 items.add(new MapProjection.AllProperties());
             } else if (each.property() != null) {
-                String name = ExpressionBuilder.name(each.property().propertyKeyName());
+                String name = ExpressionBuilder.nonEmpty(each.property().propertyKeyName());
                 items.add(
                         new MapProjection.Entry(
                                 name, new PropertyAccess(target, name, SourcePositions.of(each))));
@@ -309,7 +309,7 @@ final class AtomBuilder {
             } else {
                 items.add(
                         new MapProjection.Entry(
-                                ExpressionBuilder.name(each.propertyKeyName()),
+                                ExpressionBuilder.unquoted(each.propertyKeyName().getText()),
                                 expressions.expression(each.expression())));
             }
         }

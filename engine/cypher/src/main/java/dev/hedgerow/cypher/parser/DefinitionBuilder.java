@@ -74,11 +74,10 @@ final class DefinitionBuilder {
     Statement definition(CommandContext context) {
         clauses.use(context.useClause());
         CreateCommandContext create = context.createCommand();
+        boolean replaces = create != null && create.REPLACE() != null;
         if (create != null
-                && create.REPLACE() != null
-                && (create.createIndex() != null
-                        || create.createConstraint() != null
-                        || create.createDatabase() != null)) {
+                && replaces
+                && (create.createIndex() != null || create.createConstraint() != null)) {
             throw SourcePositions.unsupported(create, "Write IF NOT EXISTS instead of OR REPLACE.");
         }
         ParserRuleContext verb = context.getRuleContexts(ParserRuleContext.class).getLast();
@@ -86,12 +85,11 @@ final class DefinitionBuilder {
             case CreateIndexContext index ->
                     index.LOOKUP() != null ? lookup(index.createLookupIndex()) : index(index);
             case CreateConstraintContext constraint -> constraint(constraint);
-            case CreateDatabaseContext database -> database(database);
+            case CreateDatabaseContext database -> database(database, replaces);
             case ShowUsersContext users
                     when users.AUTH() == null && users.WITH() == null && users.AS() == null ->
                     new ShowBuilder(clauses).users(users);
-            case CreateUserContext user ->
-                    UserBuilder.create(user, create != null && create.REPLACE() != null);
+            case CreateUserContext user -> UserBuilder.create(user, replaces);
             case AlterCurrentUserContext user -> UserBuilder.own(user);
             case AlterUserContext user -> UserBuilder.change(Command.ChangeUser.Verb.ALTER, user);
             case DropUserContext user -> UserBuilder.change(Command.ChangeUser.Verb.DROP, user);
@@ -290,7 +288,7 @@ final class DefinitionBuilder {
         }
         List<String> properties =
                 accesses.getRuleContexts(PropertyContext.class).stream()
-                        .map(each -> ExpressionBuilder.name(each.propertyKeyName()))
+                        .map(each -> ExpressionBuilder.nonEmpty(each.propertyKeyName()))
                         .toList();
 
         if (mayBeComposite
@@ -328,7 +326,12 @@ final class DefinitionBuilder {
     }
 
     /** The command returns when the database exists, which satisfies both WAIT and NOWAIT. */
-    private static Definition database(CreateDatabaseContext context) {
+    private static Definition database(CreateDatabaseContext context, boolean replaces) {
+        if (replaces && context.IF() != null) {
+            throw CypherError.UNEXPECTED_SYNTAX.at(
+                    SourcePositions.of(context),
+                    "CREATE DATABASE cannot have both OR REPLACE and IF NOT EXISTS.");
+        }
         for (ParserRuleContext part : context.getRuleContexts(ParserRuleContext.class)) {
             if (!(part instanceof SymbolicAliasNameOrParameterContext
                     || part instanceof WaitClauseContext)) {
@@ -339,7 +342,10 @@ final class DefinitionBuilder {
         }
         return named(
                 context.symbolicAliasNameOrParameter(),
-                name -> new Command.CreateDatabase(name, context.IF() != null));
+                name ->
+                        replaces
+                                ? new Command.ReplaceDatabase(name)
+                                : new Command.CreateDatabase(name, context.IF() != null));
     }
 
     private static Definition database(DropDatabaseContext context) {
@@ -372,12 +378,7 @@ final class DefinitionBuilder {
         if (name == null || name.parameter() != null) {
             return "";
         }
-        String text = ExpressionBuilder.name(name.symbolicNameString());
-        if (text.isEmpty()) {
-            throw CypherError.UNEXPECTED_SYNTAX.at(
-                    SourcePositions.of(name), "A name cannot be empty.");
-        }
-        return text;
+        return ExpressionBuilder.nonEmpty(name.symbolicNameString());
     }
 
     private static @Nullable Parameter parameter(@Nullable CommandNameExpressionContext name) {

@@ -47,7 +47,6 @@ import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.NullComparisonContext
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.NumericLiteralContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.ParameterContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.PostFixContext;
-import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.PropertyKeyNameContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.PropertyPostfixContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.RangePostfixContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.StringAndListComparisonContext;
@@ -284,7 +283,7 @@ final class ExpressionBuilder {
                         case PropertyPostfixContext property ->
                                 new PropertyAccess(
                                         target,
-                                        name(property.property().propertyKeyName()),
+                                        nonEmpty(property.property().propertyKeyName()),
                                         position);
                         case IndexPostfixContext index ->
                                 new Subscript(target, expression(index.expression()), position);
@@ -303,7 +302,9 @@ final class ExpressionBuilder {
     MapLiteral map(MapContext context) {
         var entries = new LinkedHashMap<String, Expression>();
         for (int i = 0; i < context.propertyKeyName().size(); i++) {
-            entries.put(name(context.propertyKeyName(i)), expression(context.expression(i)));
+            entries.put(
+                    unquoted(context.propertyKeyName(i).getText()),
+                    expression(context.expression(i)));
         }
         return new MapLiteral(entries);
     }
@@ -325,8 +326,20 @@ final class ExpressionBuilder {
         return unquoted(context.getText());
     }
 
-    static String name(PropertyKeyNameContext context) {
-        return unquoted(context.getText());
+    /** The name of a property or a label. Only the key of a map can be empty. */
+    static String nonEmpty(ParserRuleContext context) {
+        String name = unquoted(context.getText());
+        if (name.isEmpty()) {
+            throw CypherError.UNEXPECTED_SYNTAX.at(
+                    SourcePositions.of(context), "A name cannot be empty.");
+        }
+        return name;
+    }
+
+    /** The map of a pattern, whose keys name properties. */
+    MapLiteral properties(MapContext context) {
+        context.propertyKeyName().forEach(ExpressionBuilder::nonEmpty);
+        return map(context);
     }
 
     /** A name with its namespace. */

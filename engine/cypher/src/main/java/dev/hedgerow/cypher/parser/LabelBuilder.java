@@ -56,7 +56,7 @@ final class LabelBuilder {
             case LabelNameContext name -> {
                 return new Condition(
                         new LabelExpression.Name(
-                                ExpressionBuilder.name(name.symbolicNameString()), at),
+                                ExpressionBuilder.nonEmpty(name.symbolicNameString()), at),
                         null);
             }
             case AnyLabelContext _ -> {

@@ -135,7 +135,7 @@ final class PatternBuilder {
             throw SourcePositions.unsupported(
                     where, "WHERE in a pattern is allowed only in MATCH.");
         }
-        return map == null ? null : clauses.expressions().map(map);
+        return map == null ? null : clauses.expressions().properties(map);
     }
 
     private static @Nullable LabelExpression names(@Nullable ParserRuleContext context) {
@@ -146,7 +146,7 @@ final class PatternBuilder {
                 context.getRuleContexts(SymbolicNameStringContext.class).stream()
                         .<LabelExpression>map(each ->
                                 new LabelExpression.Name(
-                                        ExpressionBuilder.name(each), SourcePositions.of(each)))
+                                        ExpressionBuilder.nonEmpty(each), SourcePositions.of(each)))
                         .toList();
         return names.size() == 1 ? names.getFirst() : new LabelExpression.And(names);
     }
@@ -433,6 +433,6 @@ final class PatternBuilder {
         if (context.parameter() != null) {
             return ExpressionBuilder.parameter(context.parameter());
         }
-        return clauses.expressions().map(context.map());
+        return clauses.expressions().properties(context.map());
     }
 }

@@ -76,7 +76,7 @@ final class SpecialForms {
                 Variable entity = ExpressionBuilder.variable(call.variable());
                 var property =
                         new PropertyAccess(
-                                entity, ExpressionBuilder.name(call.propertyKeyName()), at);
+                                entity, ExpressionBuilder.nonEmpty(call.propertyKeyName()), at);
                 yield unlessNull(
                         List.of(entity),
                         new UnaryOperation(UnaryOperator.IS_NOT_NULL, property, at),

@@ -28,6 +28,7 @@ public final class DbmsProcedures {
     private static final String USER = "user roles passwordChangeRequired suspended home";
     private static final String SETTING =
             " YIELD name: STRING, description: STRING, value: STRING, dynamic: BOOLEAN, defaultValue: STRING, startupValue: STRING, explicitlySet: BOOLEAN, validValues: STRING";
+    private static final String SYSTEM = "system";
     private static final int TERMINATED_MAX = 1_000;
 
     /** Its argument is a name, or true for all graphs. */
@@ -43,7 +44,12 @@ public final class DbmsProcedures {
                     call ->
                             named(call, home(call))
                                     .forEach(name ->
-                                            call.emit(database(call, name, Stream.of(List.of())))));
+                                            call.emit(
+                                                    database(
+                                                            call,
+                                                            name,
+                                                            "standard",
+                                                            Stream.of(List.of())))));
 
     public static final Table CURRENT_USER =
             table(
@@ -124,6 +130,10 @@ public final class DbmsProcedures {
                                         "Query caches successfully cleared of %d queries."
                                                 .formatted(call.dbms().clearPlans()))),
                 Procedure.reading(
+                        "tx.getMetaData() YIELD metadata: MAP",
+                        "The metadata that a driver has attached to the transaction; empty over HTTP.",
+                        call -> call.emit(call.dbms().metadata())),
+                Procedure.reading(
                         "dbms.showCurrentUser() YIELD username: STRING, roles: LIST, flags: LIST",
                         "The older form of `SHOW CURRENT USER`.",
                         call ->
@@ -185,18 +195,26 @@ public final class DbmsProcedures {
                                 database(
                                         call,
                                         name,
+                                        "standard",
                                         Stream.of(
                                                 name.equals(home), name.equals(home), List.of())));
-        if (!Objects.equals(call.value(0), true)) {
+        boolean listsAll = Objects.equals(call.value(0), true);
+        if (listsAll) {
+            // branches are too many to list, but a client must find its home
+            (home.contains("@") ? named(call, home) : List.<String>of()).forEach(emit);
+            for (List<String> page = graphs(call, Optional.empty());
+                    !page.isEmpty();
+                    page = graphs(call, Optional.of(page.getLast()))) {
+                page.forEach(emit);
+            }
+        } else {
             named(call, call.get(String.class, 0)).forEach(emit);
-            return;
         }
-        // branches are too many to list, but a client must find its home
-        (home.contains("@") ? named(call, home) : List.<String>of()).forEach(emit);
-        for (List<String> page = graphs(call, Optional.empty());
-                !page.isEmpty();
-                page = graphs(call, Optional.of(page.getLast()))) {
-            page.forEach(emit);
+        // Only a session can name the database of commands, and a graph of that name hides it.
+        if ((listsAll || SYSTEM.equals(call.value(0)))
+                && call.dbms().catalog().home().isPresent()
+                && named(call, SYSTEM).isEmpty()) {
+            call.emit(database(call, SYSTEM, SYSTEM, Stream.of(false, false, List.of())));
         }
     }
 
@@ -205,20 +223,13 @@ public final class DbmsProcedures {
     }
 
     /** A hibernated graph is online too, because its next request wakes it. */
-    private static @Nullable Object[] database(Call call, String name, Stream<Object> last) {
+    private static @Nullable Object[] database(
+            Call call, String name, String type, Stream<Object> last) {
         String access = call.dbms().catalog().right().equals("read") ? "read-only" : "read-write";
         return Stream.concat(
                         Stream.<@Nullable Object>of(
-                                name,
-                                "standard",
-                                List.of(),
-                                access,
-                                null,
-                                "primary",
-                                true,
-                                "online",
-                                "online",
-                                ""),
+                                name, type, List.of(), access, null, "primary", true, "online",
+                                "online", ""),
                         last)
                 .toArray();
     }

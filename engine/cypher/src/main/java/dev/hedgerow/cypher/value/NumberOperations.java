@@ -41,7 +41,7 @@ public final class NumberOperations {
             }
             throw CypherError.NUMBER_OUT_OF_RANGE.of(
                     CypherError.Type.ARITHMETIC,
-                    "%s %s %s is out of range for a 64-bit integer."
+                    "Integer overflow: %s %s %s is out of range for a 64-bit integer."
                             .formatted(left, operator, right));
         }
     }

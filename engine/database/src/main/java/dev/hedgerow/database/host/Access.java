@@ -9,7 +9,9 @@ import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.operations.Origin;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Transaction;
+import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Who calls, and what the caller may do. The server answers from a token; a program that embeds the
@@ -70,4 +72,9 @@ public interface Access {
 
     /** The branches and reviews of a graph, as far as the caller may see and change them. */
     VersionControl versionControl(Graph graph);
+
+    /** What the client has attached to its transaction. */
+    default Map<String, @Nullable Object> metadata() {
+        return Map.of();
+    }
 }

@@ -6,8 +6,10 @@ import dev.hedgerow.cypher.SchemaRule.Command;
 import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.ViewAddress;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the statements of a caller see of the engine.
@@ -28,6 +30,11 @@ record Administration(
     @Override
     public void checkCall(String procedure) {
         call.access().checkCall(procedure);
+    }
+
+    @Override
+    public Map<String, @Nullable Object> metadata() {
+        return call.access().metadata();
     }
 
     @Override

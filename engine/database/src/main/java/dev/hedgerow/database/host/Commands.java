@@ -43,6 +43,7 @@ public final class Commands {
                 && switch (change) {
                     case Command.CreateDatabase create ->
                             create(call.access(), create.name(), create.ifNotExists());
+                    case Command.ReplaceDatabase(String name) -> replace(call.access(), name);
                     case Command.ChangeUser user -> call.access().catalog().changeUser(user);
                     case Command.DropDatabase drop -> drop(call.access(), drop);
                 };
@@ -89,16 +90,22 @@ public final class Commands {
     /** Returns whether the command would change the catalog now. */
     boolean check(Call call, Command.OfDatabase command) {
         Dbms.Catalog catalog = call.access().catalog();
-        if (command instanceof Command.DropDatabase(String name, _)
-                && !catalog.resolve(name).equals(name)) {
-            throw HedgerowException.of(
-                    Failure.INVALID_REQUEST,
-                    "Cannot drop '%s': on this connection it is an alias for '%s'. Use the database's real name."
-                            .formatted(name, catalog.resolve(name)));
+        if (command instanceof Command.DropDatabase(String name, _)) {
+            refuseAlias(catalog, "drop", name);
         }
         boolean changes =
                 switch (command) {
                     case Command.ChangeUser _ -> true;
+                    case Command.ReplaceDatabase(String name) -> {
+                        refuseAlias(catalog, "replace", name);
+                        if (name.contains("@")) {
+                            throw HedgerowException.of(
+                                    Failure.INVALID_REQUEST,
+                                    "Cannot replace '%s': OR REPLACE applies only to graphs. Drop the branch, and create it again."
+                                            .formatted(name));
+                        }
+                        yield true;
+                    }
                     case Command.CreateDatabase(String name, boolean ifNotExists) ->
                             !catalog.exists(name) || skip(ifNotExists, existing(name));
                     case Command.DropDatabase(String name, boolean ifExists) ->
@@ -107,13 +114,34 @@ public final class Commands {
                                             ifExists,
                                             HedgerowException.of(
                                                     Failure.GRAPH_NOT_FOUND,
-                                                    "There is no database '%s'. Add IF EXISTS, or look for it with SHOW DATABASES."
-                                                            .formatted(name)));
+                                                    missing(name)
+                                                            + " Add IF EXISTS, or look for it with SHOW DATABASES."));
                 };
         if (changes && !call.mayWrite()) {
             throw readOnly();
         }
         return changes;
+    }
+
+    /** The sentence that libraries for Neo4j look for. */
+    public static String missing(String database) {
+        return "Database does not exist. Database name: '%s'.".formatted(database);
+    }
+
+    private static void refuseAlias(Dbms.Catalog catalog, String verb, String name) {
+        if (!catalog.resolve(name).equals(name)) {
+            throw HedgerowException.of(
+                    Failure.INVALID_REQUEST,
+                    "Cannot %s '%s': on this connection it is an alias for '%s'. Use the database's real name."
+                            .formatted(verb, name, catalog.resolve(name)));
+        }
+    }
+
+    private static boolean replace(Access access, String name) {
+        if (access.catalog().exists(name) || !create(access, name, true)) {
+            access.catalog().replace(name);
+        }
+        return true;
     }
 
     private static boolean skip(boolean isOptional, HedgerowException otherwise) {

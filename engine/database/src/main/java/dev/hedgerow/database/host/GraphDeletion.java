@@ -23,6 +23,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -227,6 +228,20 @@ public final class GraphDeletion implements OperationType<GraphDeletion.Request>
     public void run(Request request, Steps steps) {
         steps.run("expire", () -> expire(steps.progress()::check));
         steps.run("unlisted", this::removeUnlisted);
+    }
+
+    /** Runs work that stages an unlisted graph, and removes that graph if the work fails. */
+    public <T> T cleaningUp(Supplier<T> work) {
+        try {
+            return work.get();
+        } catch (HedgerowException e) {
+            try {
+                removeUnlisted();
+            } catch (HedgerowException postponed) {
+                e.addSuppressed(postponed);
+            }
+            throw e;
+        }
     }
 
     /** Removes the rows that failed or interrupted restores have left. */

@@ -7,7 +7,9 @@ import dev.hedgerow.cells.Placement;
 import dev.hedgerow.database.ErasureReport.Copy;
 import dev.hedgerow.database.host.GraphPart.Omission;
 import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.CommitPolicy;
 import dev.hedgerow.graph.DeletedGraphs;
+import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.UnlistedGraphs;
@@ -18,6 +20,7 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.operations.Origin;
 import dev.hedgerow.operations.Steps;
 import dev.hedgerow.operations.Target;
+import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Subspace;
@@ -27,9 +30,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 
 /**
- * Puts a restored graph in the place of an existing one (decision 0149).
+ * Puts a restored or an empty graph in the place of an existing one (decisions 0149 and 0183).
  *
  * <p>The restored graph has a new id. One transaction deletes the existing graph, and gives its
  * name, protections and {@linkplain GraphPart#replaced parts} to the successor. Caches and open
@@ -44,7 +49,7 @@ import java.util.Optional;
  * </pre>
  */
 public final class GraphReplacement {
-    /** The maximum number of times that a graph can be restored in place. */
+    /** The maximum number of times that a graph can be replaced. */
     public static final int PREDECESSORS_MAX = 1_000;
 
     private static final Subspace SERVICE = new Subspace(20, "service");
@@ -125,6 +130,7 @@ public final class GraphReplacement {
     /**
      * Deletes a graph, and publishes an {@linkplain UnlistedGraphs unlisted} one in its place.
      *
+     * @param main the least protection of the successor's main
      * @return what the successor does not get, beyond the rows that are newer than its backup
      * @throws HedgerowException LOCKED during an erasure or a move; LIMIT_EXCEEDED
      */
@@ -133,6 +139,7 @@ public final class GraphReplacement {
             CatalogChanges.Change change,
             CatalogEntry graph,
             Graphs.Staged restored,
+            Branch.Rules main,
             Origin origin) {
         GraphId successor = restored.id();
         var omitted = new ArrayList<Omission>();
@@ -158,14 +165,59 @@ public final class GraphReplacement {
         var _ = engine.deletion().delete(tx, change, graph, intent, origin);
         var _ =
                 engine.graphs()
-                        .publish(
-                                tx,
-                                restored,
-                                graph.tenant(),
-                                graph.name(),
-                                graph.actor(),
-                                Branch.Rules.NONE);
+                        .publish(tx, restored, graph.tenant(), graph.name(), graph.actor(), main);
         return omitted;
+    }
+
+    /**
+     * Replaces a graph with an empty open one.
+     *
+     * @param confirm joins the transaction with the id of the successor, and returns the graph that
+     *     has the name now
+     */
+    public void replaceWithEmpty(
+            String name,
+            Branch.Rules main,
+            Origin origin,
+            BiFunction<Transaction, GraphId, CatalogEntry> confirm) {
+        Graphs graphs = engine.graphs();
+        Function<RequestOperation, GraphId> work =
+                operation -> {
+                    // While the operation runs, the unlisted graph is not taken for a leftover.
+                    operation.progress(0);
+                    Graph empty =
+                            graphs.createUnlisted(
+                                    CommitPolicy.TRUSTED,
+                                    origin.tenant(),
+                                    name,
+                                    origin.actor(),
+                                    Schemas.parse("open.pg", Schemas.OPEN),
+                                    Optional.empty());
+                    try (Graphs.Staged staged = graphs.stage(empty, _ -> {});
+                            var change = engine.cells().catalog().begin()) {
+                        var _ =
+                                engine.store()
+                                        .transact(tx ->
+                                                replace(
+                                                        tx,
+                                                        change,
+                                                        confirm.apply(tx, empty.id()),
+                                                        staged,
+                                                        main,
+                                                        origin));
+                    }
+                    return empty.id();
+                };
+        var _ =
+                engine.deletion()
+                        .cleaningUp(() ->
+                                RequestOperation.ofNewGraph(
+                                        engine.operations(),
+                                        origin,
+                                        "replace-graph",
+                                        name,
+                                        Optional.empty(),
+                                        work));
     }
 
     private static void record(Transaction tx, CatalogEntry graph, GraphId successor) {
@@ -173,7 +225,7 @@ public final class GraphReplacement {
         if (earlier.size() >= PREDECESSORS_MAX) {
             throw HedgerowException.of(
                     Failure.LIMIT_EXCEEDED,
-                    "Cannot restore '%s' in place more than %,d times: restore it under another name"
+                    "Cannot replace '%s' more than %,d times: delete it and create it again, or restore it under another name"
                             .formatted(graph.name(), PREDECESSORS_MAX));
         }
         earlier.forEach(each -> each.put(tx, successor));

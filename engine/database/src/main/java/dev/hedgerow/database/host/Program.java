@@ -299,6 +299,17 @@ public final class Program implements Access, Dbms.Catalog, AutoCloseable {
         }
     }
 
+    @Override
+    public void replace(String name) {
+        CatalogEntry graph = graph(name).entry();
+        engine.replacement()
+                .replaceWithEmpty(
+                        graph.name(),
+                        Branch.Rules.NONE,
+                        origin(),
+                        (tx, _) -> engine.graphs().entry(tx, graph.id()));
+    }
+
     public OperationId deleteGraph(CatalogEntry graph) {
         return changeCatalog((tx, change) -> engine.deletion().delete(tx, change, graph, origin()));
     }

@@ -383,7 +383,8 @@ public final class LockTable {
                 throw HedgerowException.of(
                         end.passed(clock) ? Failure.LOCKED : Failure.DEADLINE_EXCEEDED,
                         "The statement waited too long for %s, which another transaction has locked. Nothing was written. Try again."
-                                .formatted(request.subject()));
+                                .formatted(request.subject()),
+                        Reason.LOCK_WAIT.with(true));
             }
         }
 

@@ -157,6 +157,7 @@ public final class RestrictedTokens {
                     "dbms.clientConfig",
                     "dbms.listConfig",
                     "dbms.showCurrentUser",
+                    "tx.getMetaData",
                     "gds.graph.drop",
                     "gds.listProgress",
                     "hedgerow.branch.create",

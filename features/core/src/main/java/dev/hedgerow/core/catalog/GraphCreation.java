@@ -55,6 +55,14 @@ public record GraphCreation(Engine engine, Authorizer authorizer, IdempotentExec
                 (tx, main) -> engine.graphs().create(tx, graph, main));
     }
 
+    static Branch.Rules rules(Optional<Policy.Protection> protection, boolean isEmpty) {
+        return protection
+                .map(each ->
+                        new Branch.Rules(
+                                true, each.allowsSelfMerge(), false, each.approvals(), isEmpty))
+                .orElse(Branch.Rules.NONE);
+    }
+
     private Graph create(
             Request request,
             boolean isEmpty,
@@ -67,16 +75,7 @@ public record GraphCreation(Engine engine, Authorizer authorizer, IdempotentExec
                         authorizer.checkOperator(principal, Privilege.CREATE, "choose a cell"));
         authorizer.checkStorage(principal);
         Optional<Policy.Protection> protection = authorizer.protectionOfNewGraphs(principal);
-        Branch.Rules main =
-                protection
-                        .map(each ->
-                                new Branch.Rules(
-                                        true,
-                                        each.allowsSelfMerge(),
-                                        false,
-                                        each.approvals(),
-                                        isEmpty))
-                        .orElse(Branch.Rules.NONE);
+        Branch.Rules main = rules(protection, isEmpty);
         String details =
                 Stream.concat(
                                 forked.map(source -> "from " + source).stream(),

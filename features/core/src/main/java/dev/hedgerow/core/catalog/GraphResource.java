@@ -71,6 +71,7 @@ import tools.jackson.databind.json.JsonMapper;
 public final class GraphResource {
     private static final String CREATE_GRAPH = "create a graph";
     private static final String DELETE_GRAPH = "delete a graph";
+    private static final String REPLACE_GRAPH = "replace a graph";
     private static final String RENAME_GRAPH = "rename a graph";
     private static final String FORK_GRAPH = "fork a graph";
     private static final String LOAD_DUMP = "load a dump";
@@ -558,6 +559,35 @@ public final class GraphResource {
                     return id;
                 };
         return new OperationId(change(principal, key, "delete graph " + graph, delete));
+    }
+
+    /**
+     * Replaces a graph with an empty open one. That needs the rights to delete it and to create it.
+     */
+    public void replace(Principal principal, String graph) {
+        // This wakes a hibernated graph, whose protections are in its rows.
+        String name = authorizer.whole(principal, REPLACE_GRAPH, graph).entry().name();
+        authorizer.checkCreate(principal, REPLACE_GRAPH, name);
+        authorizer.checkStorage(principal);
+        engine.replacement()
+                .replaceWithEmpty(
+                        name,
+                        GraphCreation.rules(authorizer.protectionOfNewGraphs(principal), true),
+                        principal.origin(),
+                        (tx, successor) -> {
+                            CatalogEntry entry =
+                                    authorizer.whole(tx, principal, REPLACE_GRAPH, name);
+                            authorizer
+                                    .audit()
+                                    .record(
+                                            tx,
+                                            principal,
+                                            REPLACE_GRAPH,
+                                            name,
+                                            successor.value(),
+                                            "replacing " + entry.id());
+                            return entry;
+                        });
     }
 
     /**

@@ -34,9 +34,11 @@ import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Transaction;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Graphs and branches under the names of Neo4j's databases. */
 public final class Databases {
@@ -53,6 +55,8 @@ public final class Databases {
 
     private static final CellLink.Method<Address, String> DROP =
             new CellLink.Method<>("database.drop", Address.class, String.class);
+    private static final CellLink.Method<Address, String> REPLACE =
+            new CellLink.Method<>("database.replace", Address.class, String.class);
     private static final int PAGE = 1_000;
 
     private final Engine engine;
@@ -119,6 +123,13 @@ public final class Databases {
         this.branches = branches;
         fleet.link().serve(EXISTS, request -> existsHere(request.principal(), request.address()));
         fleet.link().serve(CREATE, request -> createHere(request.principal(), request.address()));
+        fleet.link()
+                .serve(
+                        REPLACE,
+                        request -> {
+                            graphs.replace(request.principal(), request.address());
+                            return request.address();
+                        });
         fleet.link().serve(DROP, request -> dropHere(request.principal(), request.address()));
     }
 
@@ -144,16 +155,17 @@ public final class Databases {
         versionControl = ofFeature;
     }
 
-    /** Begins a transaction of a session. */
+    /** Begins a transaction of a session, with the metadata that its client has sent. */
     public CheckedTransaction begin(
             Principal principal,
             String user,
             Database database,
-            CheckedTransaction.Settings settings) {
+            CheckedTransaction.Settings settings,
+            Map<String, @Nullable Object> metadata) {
         return new CheckedTransaction(
                 CommitPolicy.TRUSTED,
                 engine,
-                new TokenAccess(principal, Optional.of(user), true),
+                new TokenAccess(principal, Optional.of(user), true, metadata),
                 database.graph(),
                 database.at(),
                 settings);
@@ -329,7 +341,7 @@ public final class Databases {
 
     /** See {@code CommitGuard.proposes}. */
     Access access(Principal principal, boolean proposes) {
-        return new TokenAccess(principal, Optional.empty(), proposes);
+        return new TokenAccess(principal, Optional.empty(), proposes, Map.of());
     }
 
     private final class TokenAccess implements Access, Dbms.Catalog {
@@ -339,7 +351,14 @@ public final class Databases {
         /** The user of a connection has a home database. */
         private final Optional<String> user;
 
-        TokenAccess(Principal principal, Optional<String> user, boolean proposes) {
+        private final Map<String, @Nullable Object> metadata;
+
+        TokenAccess(
+                Principal principal,
+                Optional<String> user,
+                boolean proposes,
+                Map<String, @Nullable Object> metadata) {
+            this.metadata = metadata;
             this.proposes = proposes;
             this.user = user;
             this.principal = principal;
@@ -348,6 +367,11 @@ public final class Databases {
         @Override
         public Origin origin() {
             return principal.origin();
+        }
+
+        @Override
+        public Map<String, @Nullable Object> metadata() {
+            return metadata;
         }
 
         @Override
@@ -482,6 +506,12 @@ public final class Databases {
                             .owner(principal.tenant(), ViewAddress.OfGraph.parse(address).graph())
                             .cell();
             var _ = fleet.link().call(cell, DROP, new Address(principal, address));
+        }
+
+        @Override
+        public void replace(String graph) {
+            int cell = fleet.router().owner(principal.tenant(), graph).cell();
+            var _ = fleet.link().call(cell, REPLACE, new Address(principal, graph));
         }
 
         @Override

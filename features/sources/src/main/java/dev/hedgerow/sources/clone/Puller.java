@@ -103,25 +103,19 @@ final class Puller {
      * leaves.
      */
     <T> T creating(Principal caller, String name, Progress progress, Function<Progress, T> work) {
-        try {
-            return RequestOperation.ofNewGraph(
-                    core.operations(),
-                    caller.origin(),
-                    "clone",
-                    name,
-                    Optional.empty(),
-                    run -> {
-                        run.progress(0);
-                        return work.apply(cancellable(run, progress));
-                    });
-        } catch (HedgerowException e) {
-            try {
-                core.engine().deletion().removeUnlisted();
-            } catch (HedgerowException postponed) {
-                e.addSuppressed(postponed);
-            }
-            throw e;
-        }
+        return core.engine()
+                .deletion()
+                .cleaningUp(() ->
+                        RequestOperation.ofNewGraph(
+                                core.operations(),
+                                caller.origin(),
+                                "clone",
+                                name,
+                                Optional.empty(),
+                                run -> {
+                                    run.progress(0);
+                                    return work.apply(cancellable(run, progress));
+                                }));
     }
 
     static Progress cancellable(RequestOperation run, Progress progress) {
@@ -387,6 +381,7 @@ final class Puller {
                                             change,
                                             core.graphs().entry(tx, graph.id()),
                                             staged,
+                                            Branch.Rules.NONE,
                                             origin);
                         });
             }

@@ -7,11 +7,15 @@ import dev.hedgerow.cypher.Cancellation;
 import dev.hedgerow.cypher.PreparedQuery;
 import dev.hedgerow.cypher.ValueSizes;
 import dev.hedgerow.database.host.CheckedTransaction;
+import dev.hedgerow.database.host.Commands;
 import dev.hedgerow.graph.UsageCounters;
+import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.Clock;
+import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Reason;
 import dev.hedgerow.query.QueryStream;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -49,6 +53,12 @@ final class LocalTransaction implements OpenTransaction {
 
     private long lastId = -1;
 
+    /** The memory of the metadata, which outlives its {@code BEGIN}. */
+    private long metadataBytes;
+
+    /** The commit that the last statement has read. */
+    private @Nullable CommitTimestamp lastRead;
+
     /**
      * The records that the present {@code PULL} or {@code DISCARD} still wants, or {@link #ALL}.
      */
@@ -67,6 +77,8 @@ final class LocalTransaction implements OpenTransaction {
     record Start(
             Principal principal,
             CheckedTransaction.Settings settings,
+            Bookmarks bookmarks,
+            Map<String, @Nullable Object> metadata,
             Optional<Duration> timeout,
             boolean hidesWarnings) {}
 
@@ -127,7 +139,12 @@ final class LocalTransaction implements OpenTransaction {
         this.transaction =
                 context.core()
                         .databases()
-                        .begin(start.principal(), login.user(), database, start.settings());
+                        .begin(
+                                start.principal(),
+                                login.user(),
+                                database,
+                                start.settings(),
+                                start.metadata());
     }
 
     @Override
@@ -152,9 +169,26 @@ final class LocalTransaction implements OpenTransaction {
         try {
             return meter == null ? answer(request) : meter.call(() -> answer(request));
         } catch (HedgerowException e) {
-            throw transaction.reported(
-                    e.failure() == Failure.DEADLINE_EXCEEDED && isLate() ? timedOut() : e);
+            throw transaction.reported(translated(e));
         }
+    }
+
+    private HedgerowException translated(HedgerowException failure) {
+        if (failure.failure() == Failure.BRANCH_NOT_FOUND
+                && database.at() instanceof ViewAddress.Head(String branch)
+                && database.graph().findBranch(branch).isEmpty()) {
+            return Status.prefixed(Commands.missing(database.name()), failure);
+        }
+        if (failure.failure() != Failure.DEADLINE_EXCEEDED || !isLate()) {
+            return failure;
+        }
+        return failure.has(Reason.LOCK_WAIT)
+                ? HedgerowException.of(
+                        Failure.DEADLINE_EXCEEDED,
+                        "The transaction reached the timeout set by the client. "
+                                + failure.getMessage(),
+                        Map.of("detail", "LockClientStopped"))
+                : timedOut();
     }
 
     private boolean isLate() {
@@ -172,7 +206,12 @@ final class LocalTransaction implements OpenTransaction {
 
     private Link.State answer(Request request) {
         switch (request.kind()) {
-            case BEGIN -> wire.success(Map.of());
+            case BEGIN -> {
+                long bytes = ValueSizes.of(start.metadata());
+                account.reserve(bytes);
+                metadataBytes = bytes;
+                wire.success(Map.of());
+            }
             case RUN -> run(request);
             case PULL, DISCARD -> pull(request);
             case COMMIT -> {
@@ -216,7 +255,9 @@ final class LocalTransaction implements OpenTransaction {
     private Map<String, Object> bookmark() {
         return transaction
                 .committed()
-                .map(commit -> Map.<String, Object>of("bookmark", Bookmarks.of(database, commit)))
+                .map(start.bookmarks()::afterWrite)
+                .or(() -> Optional.ofNullable(lastRead).map(start.bookmarks()::afterRead))
+                .map(text -> Map.<String, Object>of("bookmark", text))
                 .orElse(Map.of());
     }
 
@@ -239,6 +280,7 @@ final class LocalTransaction implements OpenTransaction {
                         Options.of(request.fields().get(1), "the parameters").entries(),
                         left());
         wire.keep();
+        lastRead = statement.stream().commit();
         lastId++;
         results.put(lastId, new Result(lastId, cypher, statement, request.bytes()));
         wire.success(
@@ -406,7 +448,9 @@ final class LocalTransaction implements OpenTransaction {
         if (!warnings.isEmpty()) {
             metadata.put("notifications", warnings);
         }
-        metadata.putAll(bookmark());
+        if (start.settings().isAutoCommit() || transaction.committed().isPresent()) {
+            metadata.putAll(bookmark());
+        }
         remove(result);
         wire.success(metadata);
     }
@@ -420,11 +464,13 @@ final class LocalTransaction implements OpenTransaction {
     public void close() {
         transaction.close();
         List.copyOf(results.values()).forEach(this::remove);
+        account.release(metadataBytes);
+        metadataBytes = 0;
     }
 
     /** What the options of the first request ask for. */
     static CheckedTransaction.Settings settings(
-            Options options, Database database, boolean isAutoCommit, Cancellation cancellation) {
+            Options options, Bookmarks bookmarks, boolean isAutoCommit, Cancellation cancellation) {
         Options metadata = options.map("tx_metadata");
         String mode = options.string("mode").orElse("w");
         if (!mode.equals("r") && !mode.equals("w")) {
@@ -441,7 +487,7 @@ final class LocalTransaction implements OpenTransaction {
                 mode.equals("r"),
                 "serializable".equals(isolation),
                 Optional.ofNullable(metadata.entries().get("message")).map(String::valueOf),
-                Bookmarks.newest(options.strings("bookmarks").orElse(List.of()), database),
+                bookmarks.lastWrite(),
                 cancellation);
     }
 }

@@ -11,6 +11,7 @@ import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.cypher.Databases;
 import dev.hedgerow.core.cypher.Databases.Database;
 import dev.hedgerow.database.host.CheckedTransaction;
+import dev.hedgerow.database.host.Commands;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
@@ -329,9 +330,21 @@ public final class Session implements Runnable {
                     Failure.FORBIDDEN,
                     "Impersonation is not supported. Sign in with that user's token.");
         }
-        return context.core()
-                .databases()
-                .locate(principal, user.user(), request.used().or(() -> options.string("db")));
+        Optional<String> name = request.used().or(() -> options.string("db"));
+        try {
+            return context.core().databases().locate(principal, user.user(), name);
+        } catch (HedgerowException e) {
+            if (e.failure() != Failure.GRAPH_NOT_FOUND) {
+                throw e;
+            }
+            String shown = name.orElse(user.user());
+            throw Status.prefixed(
+                    request.kind() == Request.Kind.ROUTE
+                            ? "Unable to get a routing table for database '%s' because this database does not exist."
+                                    .formatted(shown)
+                            : Commands.missing(shown),
+                    e);
+        }
     }
 
     private Map<String, Object> route(Request request, Login user) {
@@ -434,14 +447,17 @@ public final class Session implements Runnable {
             Options options,
             Database database,
             boolean needsWriter) {
+        var bookmarks = new Bookmarks(options.strings("bookmarks").orElse(List.of()), database);
         CheckedTransaction.Settings settings =
-                LocalTransaction.settings(options, database, isAutoCommit, inbox.cancellation());
+                LocalTransaction.settings(options, bookmarks, isAutoCommit, inbox.cancellation());
         Optional<Duration> timeout =
                 options.integer("tx_timeout").filter(millis -> millis > 0).map(Duration::ofMillis);
         var start =
                 new LocalTransaction.Start(
                         principal,
                         settings,
+                        bookmarks,
+                        options.map("tx_metadata").entries(),
                         timeout,
                         Login.hidesWarnings(options, user.hidesWarnings()));
         boolean mayWrite =

@@ -22,6 +22,7 @@ final class Status {
                     Map.entry("InvalidFormat", INVALID_FORMAT),
                     named("ClientError.Transaction.InvalidBookmark"),
                     named("ClientError.Transaction.TransactionTimedOutClientConfiguration"),
+                    named("ClientError.Transaction.LockClientStopped"),
                     named("ClientError.Transaction.ForbiddenDueToTransactionType"),
                     named("ClientError.Database.ExistingDatabaseFound"),
                     named("ClientError.Procedure.ProcedureNotFound"),
@@ -52,6 +53,12 @@ final class Status {
     static HedgerowException violation(String sentence) {
         return HedgerowException.of(
                 Failure.INVALID_REQUEST, sentence, Map.of("detail", "ProtocolViolation"));
+    }
+
+    /** Puts the words that libraries for Neo4j look for before the message of a failure. */
+    static HedgerowException prefixed(String sentence, HedgerowException failure) {
+        return HedgerowException.of(
+                failure.failure(), sentence + " " + failure.getMessage(), failure.context());
     }
 
     static String of(HedgerowException failure) {

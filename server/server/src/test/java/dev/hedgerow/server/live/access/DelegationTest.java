@@ -694,6 +694,7 @@ id
         admin("PUT /graphs/source/branches/main", "{'protected': true, 'approvals': 3}");
         String stricter = admin("GET /graphs/source/dump", "").body();
         server.addCell("east");
+        server.towns("replaced");
         server.policy("newGraphs: {protected: true, approvals: 2}");
 
         admin("POST /graphs", "{'name': 'far', 'placement': {'cell': 'east'}}");
@@ -702,12 +703,20 @@ id
         ok(server.ask(server.token(), "PUT", "/v1/graphs/stricter/dump", stricter));
         admin("POST /restores", "{'graph': 'source', 'name': 'restored'}");
         ok(server.cypher(server.token(), "source", "main", "CREATE DATABASE commanded"));
+        ok(server.cypher(server.token(), "source", "main", "CREATE OR REPLACE DATABASE replaced"));
         admin("PUT /imports/i/files/towns.csv", "code\nZ\n");
         admin("POST /imports/i/proposal", "{}");
         admin("POST /imports/i/load", "{'graph': 'imported', 'create': true}");
 
         assertThat(
-                        Stream.of("far", "forked", "loaded", "restored", "commanded", "imported")
+                        Stream.of(
+                                        "far",
+                                        "forked",
+                                        "loaded",
+                                        "restored",
+                                        "commanded",
+                                        "replaced",
+                                        "imported")
                                 .map(DelegationTest::protection))
                 .containsOnly("true 2");
         assertThat(protection("stricter")).isEqualTo("true 3");

@@ -23,7 +23,7 @@ final class BoltMutantsTest {
                     """
                     core.OpenGraphTest | thirtyConcurrentIndexesAreCreatedBesideWriters | database.host.ChangeRule | return ApplySchema.targets(request.graph()); | return List.of();
                     bolt.BoltTest | concurrentCommandsBesideTransactionsFailNoneAndScanNothing | columns.VersionReader | var batches = | if (isMigrated && view.schema().isOpen()) return Optional.empty(); var batches =
-                    bolt.BoltTest | releaseHidesLaterCommitsExceptFromABookmarkOfItsOwnBranch | bolt.session.Bookmarks | parts[2].equals(branch(database)) | true
+                    bolt.BoltTest | releaseHidesLaterCommitsExceptFromABookmarkOfItsOwnBranch | bolt.session.Bookmarks | writes.merge(branch, | writes.merge(own,
                     bolt.BoltHostileClientsTest | openTransactionsCountAsRequestsOfTheirToken | bolt.session.Account | var _ = ticket(); | ;
                     bolt.BoltHostileClientsTest | idleTransactionLosesItsLocksAndItsNextRequestFails | bolt.session.LocalTransaction | deadline.min(clock.deadline(context.settings().limits().idle())) | deadline
                     """)

@@ -120,7 +120,7 @@ final class Neo4jToolsTest {
 
         try (Session system = homeless.session(SessionConfig.forDatabase("system"))) {
             assertThat(rows(system, "SHOW DATABASES YIELD name, home"))
-                    .isEqualTo("[[\"%s\", FALSE]]".formatted(graph));
+                    .isEqualTo("[[\"%s\", FALSE], [\"system\", FALSE]]".formatted(graph));
             assertThat(rows(system, "SHOW DATABASE `%s-other`".formatted(graph))).isEqualTo("[]");
             assertThat(rows(system, "SHOW CURRENT USER YIELD user, roles"))
                     .isEqualTo("[[\"writer\", [\"write\"]]]");

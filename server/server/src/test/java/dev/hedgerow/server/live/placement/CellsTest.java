@@ -141,6 +141,7 @@ class CellsTest {
             session.run("CREATE DATABASE second").consume();
         }
         assertThat(fleet.cellOf("second")).isNotEqualTo("east");
+        graphOfAnotherCellIsReplaced();
         assertThat(overMcp("MATCH (t:Town) RETURN count(t)")).contains("[[20002]]");
         assertThat(overMcp("MATCH (t:Twon) RETURN t")).contains("cypher_invalid");
         transactionGoesThroughOtherCells();
@@ -154,6 +155,21 @@ class CellsTest {
                     .as("a read has no unknown outcome")
                     .isEqualTo("DatabaseUnavailable");
         }
+    }
+
+    private void graphOfAnotherCellIsReplaced() {
+        String id = west.get("/v1/graphs/second").text("id");
+        String cell = fleet.cellOf("second");
+        assertThat(
+                        west.cypher(
+                                        west.token(),
+                                        "shop",
+                                        "main",
+                                        "CREATE OR REPLACE DATABASE second")
+                                .status())
+                .isEqualTo(200);
+        assertThat(west.get("/v1/graphs/second").text("id")).startsWith("gr_").isNotEqualTo(id);
+        assertThat(fleet.cellOf("second")).isEqualTo(cell);
     }
 
     private void transactionGoesThroughOtherCells() {
