@@ -2,7 +2,7 @@ import type * as api from "./api.js";
 import { ConflictError, InvalidRequestError, UnavailableError, cancelled, failure } from "./errors.js";
 import { HedgerowError } from "./http.js";
 import { type Result, type Row, result } from "./query.js";
-import { retry } from "./retry.js";
+import { pause, retry } from "./retry.js";
 import { ABORT_MS, type ReadOptions, type Transport, path } from "./transport.js";
 import { encodeParameters } from "./values.js";
 
@@ -39,9 +39,28 @@ export class Transaction {
 
     static async begin(transport: Transport, graph: string, options: TransactionOptions): Promise<Transaction> {
         const { signal, leaseMs = 10_000, ...fields } = options;
-        const call = { method: "POST", path: path("graphs", graph, "transactions"), signal };
-        const { id, graphId } = await transport.json<api.Transaction>({ ...call, body: { ...fields, leaseMs } });
-        return new Transaction(transport, path("graphs", graphId, "transactions", id), leaseMs, signal);
+        if (signal?.aborted) {
+            throw cancelled(signal, false);
+        }
+        // Only the response names the transaction to roll back, and a token can hold only a few. So an abort waits.
+        const late = new AbortController();
+        const giveUp = () => void pause(ABORT_MS, late.signal).then(() => late.abort(signal!.reason));
+        signal?.addEventListener("abort", giveUp);
+        try {
+            const call = { method: "POST", path: path("graphs", graph, "transactions"), signal: late.signal };
+            const { id, graphId } = await transport.json<api.Transaction>({ ...call, body: { ...fields, leaseMs } });
+            const begun = new Transaction(transport, path("graphs", graphId, "transactions", id), leaseMs, signal);
+            if (signal?.aborted) {
+                await begun.rollback();
+                signal.throwIfAborted();
+            }
+            return begun;
+        } catch (error) {
+            throw signal?.aborted ? cancelled(signal, false) : error;
+        } finally {
+            signal?.removeEventListener("abort", giveUp);
+            late.abort();
+        }
     }
 
     /** Runs work in transactions until one commits, with exponential backoff and full jitter. */

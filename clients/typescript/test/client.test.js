@@ -217,3 +217,12 @@ test("a redirect is an error, and a refused connection too", async (context) => 
     proxy.close();
     await assert.rejects(connect(proxy.url), { name: "UnavailableError", tookEffect: false });
 });
+
+test("a transaction that is aborted while it begins is rolled back", async (context) => {
+    const proxy = await proxied(context);
+    const control = new AbortController();
+    proxy.instead = () => control.abort();
+    const pending = proxy.db.graph(graph.name).transaction({ signal: control.signal, leaseMs: 60_000 });
+    await assert.rejects(pending, { name: "CancelledError", tookEffect: false });
+    await idle();
+});
