@@ -6,6 +6,9 @@ import asyncio
 import socket
 import threading
 from collections.abc import AsyncIterator, Awaitable, Callable
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import ExitStack
+from contextvars import ContextVar
 from pathlib import Path
 from typing import Any
 
@@ -16,7 +19,8 @@ from conftest import DISTRIBUTION, Server
 from fastapi import FastAPI
 
 import hedgerow
-from hedgerow import _workers, aio
+from hedgerow import _transport, _workers, aio
+from hedgerow._http import ConnectionLostError, Connections
 from hedgerow._transport import Call, Transport
 
 pytestmark = pytest.mark.anyio
@@ -307,7 +311,7 @@ async def test_stream_that_is_left_ends_its_query(
                 await asyncio.wait_for(rows.result(), 0.2)
             outcome = aio.outcome(caught.value)
             assert outcome
-            assert outcome.took_effect is False
+            assert outcome.took_effect is True  # any changes precede the first row
 
     await until(client, lambda queries: not queries)
 
@@ -330,3 +334,131 @@ async def test_fastapi_serves_200_requests_that_wait_for_one_lock(
             assert not requests.done()
 
         assert sorted(each.json() for each in await requests) == list(range(2, 202))
+
+
+async def test_cancelled_stream_of_a_write_does_not_deny_it(counter: aio.Graph) -> None:
+    async with counter.stream(f"{VISIT} WITH c UNWIND range(1, 30000) AS i RETURN i") as rows:
+        outcome = await cancelled(rows.result(), asyncio.sleep(0))
+
+    assert (outcome.took_effect, (await counter.query(VISITS)).scalar()) == (True, 1)
+
+
+async def test_stream_skips_no_row_after_a_cancellation(
+    counter: aio.Graph, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    async with counter.stream("UNWIND [1, 2] AS i RETURN i") as rows:
+        done = _workers._done
+        # blocks the loop, so the row is read but the task does not get it
+        monkeypatch.setattr(_workers, "_done", lambda work: (work.exception(), done(work))[1])
+        await cancelled(anext(rows), asyncio.sleep(0))
+
+        for rest in (lambda: anext(rows), rows.result, lambda: anext(rows.batches())):
+            with pytest.raises(hedgerow.CancelledError):
+                await rest()
+
+
+async def test_block_that_has_committed_is_not_reported_as_unchanged(counter: aio.Graph) -> None:
+    async def work() -> None:
+        async with counter.transaction() as tx:
+            await tx.query(VISIT)
+            await tx.commit()
+            task.cancel()
+
+    task = asyncio.ensure_future(work())
+    with pytest.raises(asyncio.CancelledError) as caught:
+        await task
+
+    outcome = aio.outcome(caught.value)
+    assert outcome
+    assert outcome.took_effect is True
+
+
+async def test_write_to_a_deleted_draft_is_not_reported_as_committed(
+    counter: aio.Graph, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    async def work() -> None:
+        async with counter.branch() as draft:
+            await draft.query(VISIT)
+
+    outcome = await cancelled(work(), Gate(monkeypatch, "/query", is_sent=True).reached())
+
+    assert (outcome.took_effect, (await counter.query(VISITS)).scalar()) == (None, 0)
+
+
+async def test_cancellation_also_ends_a_lost_attempt(
+    client: aio.Client, counter: aio.Graph, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    send, attempts = Connections.send, []
+
+    def proxied(server: Connections, *request: Any) -> Any:
+        """Like a proxy, it keeps its own connection when it loses that of the client."""
+        if request[1].partition("?")[0].endswith("/query") and not attempts:
+            attempts.append(ThreadPoolExecutor(1).submit(lambda: send(server, *request).read()))
+            raise ConnectionLostError("reset")
+        return send(server, *request)
+
+    monkeypatch.setattr(Connections, "send", proxied)
+    query = counter.query(f"{ENDLESS} {VISIT}", timeout=30)
+
+    outcome = await cancelled(query, until(client, lambda queries: len(queries) == 2))
+
+    assert outcome.took_effect is None
+    await asyncio.to_thread(attempts[0].result, 10)
+    assert not await running(client)
+
+
+async def test_token_function_sees_the_context_of_its_task(server: Server, db: Any) -> None:
+    user: ContextVar[str] = ContextVar("user", default=db._transport.address.token)
+    async with aio.connect(server.url, token=user.get) as shared:
+        user.set("of-another-user")
+
+        with pytest.raises(hedgerow.AccessError):
+            await shared.graphs()
+
+
+async def test_call_that_waits_for_a_thread_is_cancelled_at_once(
+    counter: aio.Graph, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(_workers, "_OUTCOME_MAX", 60)
+    released = threading.Event()
+    with ThreadPoolExecutor(1) as pool:
+        monkeypatch.setattr(_workers, "_pool", lambda *_: pool)
+        busy = pool.submit(released.wait, 5)
+
+        outcome = await cancelled(counter.query(VISIT), asyncio.sleep(0))
+
+        assert (outcome.took_effect, busy.done()) == (False, False)
+        released.set()
+    monkeypatch.undo()  # closing the client needs a pool
+
+
+@pytest.mark.parametrize("is_in_statement", [False, True])
+async def test_cancelled_task_leaves_no_thread_at_a_stopped_server(
+    counter: aio.Graph, monkeypatch: pytest.MonkeyPatch, is_in_statement: bool
+) -> None:
+    """Python would wait for such a thread at its exit."""
+    monkeypatch.setattr(_workers, "_OUTCOME_MAX", 0.1)
+    monkeypatch.setattr(_transport, "_CANCEL_MAX", 0.1)
+    pool, begun = ThreadPoolExecutor(), asyncio.Event()
+    monkeypatch.setattr(_workers, "_pool", lambda *_: pool)
+    with socket.create_server(("127.0.0.1", 0)) as stopped:
+        url = f"http://127.0.0.1:{stopped.getsockname()[1]}"
+
+        async def work() -> None:
+            async with counter.transaction(lease=1) as tx:
+                tx._sync._stop_renewing()
+                ending.callback(tx._sync._roll_back)
+                ending.callback(setattr, tx._sync, "_transport", tx._sync._transport)
+                tx._sync._transport = Transport(hedgerow._address.find(url, "t", None, None), 0)
+                begun.set()
+                await (tx.query(VISIT) if is_in_statement else asyncio.Event().wait())
+
+        with ExitStack() as ending:
+            task = asyncio.ensure_future(work())
+            await begun.wait()
+            with (await asyncio.to_thread(stopped.accept))[0] if is_in_statement else ExitStack():
+                task.cancel()
+
+                assert (await asyncio.wait([task], timeout=5))[0]
+                await asyncio.wait_for(asyncio.to_thread(pool.shutdown), 5)
+    monkeypatch.undo()  # closing the client needs a pool

@@ -24,11 +24,11 @@ class _QueryBody:
 
     def __init__(self, values: Mapping[str, Any]) -> None:
         self._values = values
-        self.id = new_key()
+        self.ids: list[str] = []
 
     def __call__(self) -> dict[str, Any]:
-        self.id = new_key()
-        return {**self._values, "id": self.id}
+        self.ids.append(new_key())
+        return {**self._values, "id": self.ids[-1]}
 
 
 class QueryMethods(GraphBase):
@@ -271,5 +271,5 @@ class QueryMethods(GraphBase):
             attempts,
             accept="application/x-ndjson",
             key=key or new_key(),
-            running=lambda: f"/v1/running-queries/{attempts.id}",
+            running=lambda: [f"/v1/running-queries/{each}" for each in attempts.ids],
         )

@@ -49,6 +49,8 @@ _FIRST_PAUSE = 0.05
 _LONGEST_PAUSE = 1.0
 #: How long a branch stays locked for the load of a server that is lost, in seconds.
 _LOST_LOCK_MAX = 25.0
+#: How long a request to end a call waits for a server that may be stopped, in seconds.
+_CANCEL_MAX = 5.0
 _encode = json.JSONEncoder(ensure_ascii=False, allow_nan=False, separators=(",", ":")).encode
 
 
@@ -74,7 +76,8 @@ class Call:
         key: The idempotency key of a write. ``None`` for a read.
         is_idempotent: Whether it is a write that can be repeated without a key.
         token: Sent instead of the token of the connection.
-        running: Returns the path whose deletion ends the last attempt on the server.
+        running: Returns the paths whose deletion ends the attempts on the server.
+        timeout: The seconds for each read of the response.
     """
 
     method: str
@@ -89,7 +92,8 @@ class Call:
     lock_token: str | None = field(default=None, repr=False)
     is_idempotent: bool = False
     token: str | None = field(default=None, repr=False)
-    running: Callable[[], str] | None = None
+    running: Callable[[], Sequence[str]] | None = None
+    timeout: float | None = None
 
     @property
     def is_write(self) -> bool:
@@ -153,7 +157,8 @@ class Transport:
         if call.running:
             url = self.address.urls[self._server % len(self.address.urls)]
             with suppress(HedgerowError, ConnectionLostError):
-                self._send_once(url, Call("DELETE", call.running())).read()
+                for attempt in call.running():
+                    self._send_once(url, Call("DELETE", attempt, timeout=_CANCEL_MAX)).read()
 
     def send(self, call: Call, read: Callable[[Response], T]) -> T:
         """Sends the call and reads the response.
@@ -238,7 +243,7 @@ class Transport:
         server = self._servers.get(url) or self._servers.setdefault(
             url, Connections(url, self._tls)
         )
-        request = self._request(call)
+        request = (*self._request(call), call.timeout)
         if len(self.address.urls) > 1:
             return checked(server, lambda: server.send(*request))
         return server.send(*request)
@@ -307,11 +312,11 @@ class Transport:
 
 
 def _hides_earlier_attempt(error: HedgerowError) -> bool:
-    """Whether the call failed before its key was looked up: here, at a proxy, or in the server."""
+    """Whether the call failed before it learned the outcome for its key, here or elsewhere."""
     return (
         isinstance(error, ServerError)
         or error.status in (0, 401, 403)
-        or error.code == "graph_not_found"
+        or error.code in ("graph_not_found", "cancelled")
     )
 
 

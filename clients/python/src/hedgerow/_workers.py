@@ -7,6 +7,7 @@ import os
 from collections.abc import Callable
 from concurrent import futures
 from contextlib import suppress
+from contextvars import copy_context
 from functools import cache
 from typing import Any, Literal, TypeVar
 
@@ -64,6 +65,11 @@ def _pool(name: Pool, process: int) -> futures.ThreadPoolExecutor:
     return futures.ThreadPoolExecutor(_THREADS_MAX, f"hedgerow-{name}")
 
 
+def _submit(pool: Pool, call: Callable[..., T], *arguments: Any) -> futures.Future[T]:
+    """A token function sees the context variables of its task, such as the user of a request."""
+    return _pool(pool, os.getpid()).submit(copy_context().run, call, *arguments)
+
+
 async def run(
     call: Callable[[], T],
     *,
@@ -83,13 +89,15 @@ async def run(
         finishes: The call goes on after a cancellation, as a commit does.
     """
     state = cancellation or Cancellation()
-    work = _pool(pool, os.getpid()).submit(state.run, call)
+    work = _submit(pool, lambda: state.run(call))
     try:
         await _done(work)
     except asyncio.CancelledError as cancelled:
         if not finishes:
+            if work.cancel():  # it was waiting for a thread
+                raise cancelled from Outcome(False, None)
             state.request()
-        ending = _pool("cancellations", os.getpid()).submit(_end, work, state, discard)
+        ending = _submit("cancellations", _end, work, state, discard)
         if await _awaited(ending):
             raise cancelled from ending.result()
         state.request()
@@ -98,9 +106,20 @@ async def run(
     return work.result()
 
 
-async def clean_up(call: Callable[[], object]) -> None:
-    """Runs a call also in a cancelled task, whose error keeps the outcome of an earlier call."""
-    work = _pool("transactions", os.getpid()).submit(call)
+async def clean_up(call: Callable[[], object], *, is_limited: bool = False) -> None:
+    """Runs a call also in a cancelled task, whose error keeps the outcome of an earlier call.
+
+    With ``is_limited``, it gives up on a server that does not answer.
+    """
+    if is_limited:
+        state = Cancellation()
+        work = _submit("transactions", state.run, call)
+        if await _awaited(work):
+            work.result()
+        elif work.running():
+            state.abort()
+        return
+    work = _submit("transactions", call)
     try:
         await _done(work)
     except asyncio.CancelledError:

@@ -42,7 +42,7 @@ from ._cancellation import Cancellation
 from ._workers import Outcome as Outcome
 from ._workers import clean_up, run
 from ._workers import outcome as outcome
-from .errors import ConflictError
+from .errors import CancelledError, ConflictError
 
 T = TypeVar("T")
 
@@ -69,7 +69,7 @@ class Opening(_Async, Generic[T]):
         cancellation = Cancellation()
         opened = _wrapped(await run(self._call, cancellation=cancellation, discard=_discard))
         if isinstance(opened, ResultStream):
-            # What the query writes is committed by now, and its rows have the same connection.
+            # Its write has ended, so its connection can be closed without waiting for an outcome.
             cancellation.has_written = cancellation.has_effect = False
             opened._cancellation = cancellation
         return opened
@@ -117,7 +117,8 @@ def _derived(function: Callable[..., Any]) -> Callable[..., Any]:
         return Opening(bound(arguments, keywords))
 
     async def items(*arguments: Any, **keywords: Any) -> AsyncIterator[Any]:
-        step = partial(run, cancellation=arguments[0]._cancellation or Cancellation())
+        is_stream = isinstance(arguments[0], ResultStream)
+        step = arguments[0]._step if is_stream else partial(run, cancellation=Cancellation())
         found = await step(bound(arguments, keywords))
         while (item := await step(partial(next, found, _END))) is not _END:
             yield _wrapped(item)
@@ -132,8 +133,6 @@ def _derived(function: Callable[..., Any]) -> Callable[..., Any]:
 
 class _Wrapper:
     """A subclass gets each method of the class ``of`` that it does not define, and its fields."""
-
-    _cancellation: Cancellation | None = None
 
     def __init_subclass__(cls, of: type | None = None) -> None:
         if of:
@@ -162,7 +161,9 @@ class _Scope(_Wrapper, _Async):
         return self
 
     async def __aexit__(self, *error: Any) -> None:
-        await clean_up(partial(self._sync.__exit__, *error))
+        # A local client may need longer to stop its server.
+        is_limited = isinstance(error[1], asyncio.CancelledError) and not isinstance(self, Client)
+        await clean_up(partial(self._sync.__exit__, *error), is_limited=is_limited)
 
 
 class _Change(_Scope):
@@ -178,6 +179,12 @@ class _Change(_Scope):
 class _Branch(_Change):
     async def __aenter__(self) -> Any:
         return _wrapped(await run(self._sync.__enter__, discard=lambda _: _discard(self._sync)))
+
+    async def __aexit__(self, *error: Any) -> None:
+        last = outcome(error[1])
+        if last and last.took_effect:  # lost if it went to the branch, which is now deleted
+            error[1].__cause__ = Outcome(None, last.idempotency_key)
+        await super().__aexit__(*error)
 
 
 class Client(_Scope, of=client.Client):
@@ -221,7 +228,12 @@ class Transaction(_Change, of=transaction.Transaction):
     async def query(self, *arguments: Any, **keywords: Any) -> Any:
         async with self._turn:
             call = partial(self._sync.query, *arguments, **keywords)
-            return await run(call, pool="transactions", discard=lambda _: self._sync._cancel())
+            try:
+                return await run(call, pool="transactions", discard=lambda _: self._sync._cancel())
+            except asyncio.CancelledError:
+                if self._sync._is_open:  # the statement was still waiting for a thread
+                    await clean_up(self._sync._cancel, is_limited=True)
+                raise
 
     async def commit(self) -> None:
         async with self._turn:
@@ -237,24 +249,43 @@ class Transaction(_Change, of=transaction.Transaction):
             raise
         try:
             await super().__aexit__(*error)
+        except asyncio.CancelledError as cancelled:
+            if self._sync.committed:  # maybe by an earlier call
+                raise cancelled from Outcome(True, None)
+            raise
         finally:
             self._turn.release()
 
 
 class ResultStream(_Scope, of=result.ResultStream):
+    _cancellation: Cancellation | None = None
+    _is_cancelled = False
+
+    async def _step(self, call: Callable[[], T]) -> T:
+        if self._is_cancelled:  # the cancelled call may have taken rows
+            raise CancelledError(
+                "The stream was cancelled", code="cancelled", fix="begin it again", took_effect=None
+            )
+        try:
+            return await run(call, cancellation=self._cancellation)
+        except asyncio.CancelledError as cancelled:
+            self._is_cancelled = True
+            # What the query writes is committed before its first row.
+            raise cancelled from Outcome(True, self._sync._call.key)
+
     def __aiter__(self) -> ResultStream:
         return self
 
     async def __anext__(self) -> Any:
         step = partial(next, self._sync, _END)
-        is_buffered = self._sync._taken < self._sync._size
-        row = step() if is_buffered else await run(step, cancellation=self._cancellation)
+        is_buffered = self._sync._taken < self._sync._size and not self._is_cancelled
+        row = step() if is_buffered else await self._step(step)
         if row is _END:
             raise StopAsyncIteration
         return row
 
     async def result(self) -> Any:
-        return await run(self._sync.result, cancellation=self._cancellation)
+        return await self._step(self._sync.result)
 
 
 # fmt: off

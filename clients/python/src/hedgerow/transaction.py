@@ -92,7 +92,7 @@ class Transaction:
                 body["timeoutMs"] = timeout_milliseconds(timeout)
             address, form = f"{self._path}/statements", {"values": "packed"}
             call = Call("POST", address, form, body, accept="application/x-ndjson")
-            call.running = lambda: self._path
+            call.running = lambda: [self._path]
             return self._transport.send(call, read)
         except BaseException as error:
             self._failure = error
