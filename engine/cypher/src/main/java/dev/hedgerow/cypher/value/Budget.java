@@ -5,6 +5,7 @@ import dev.hedgerow.cypher.PathValue;
 import dev.hedgerow.cypher.SpillSpace;
 import dev.hedgerow.cypher.ValueSizes;
 import dev.hedgerow.cypher.VectorValue;
+import dev.hedgerow.kernel.ByteArray;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Failure;
@@ -172,6 +173,7 @@ public final class Budget {
             step((long) number.precision() * number.precision() / 256);
         } else if (value instanceof Collection<?>
                 || value instanceof Map<?, ?>
+                || value instanceof ByteArray
                 || value instanceof VectorValue
                 || value instanceof PathValue) {
             step(1 + (ValueSizes.of(value) >>> 5));

@@ -1,0 +1,43 @@
+package dev.hedgerow.cypher.value;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.hedgerow.cypher.Cancellation;
+import dev.hedgerow.kernel.ByteArray;
+import dev.hedgerow.kernel.Clock;
+import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.ResourceAccount;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+final class BudgetTest {
+    private static final class Megabyte implements ByteArray {
+        private final byte[] bytes = new byte[1 << 20];
+
+        @Override
+        public byte[] bytes() {
+            return bytes;
+        }
+
+        @Override
+        public long heapBytes() {
+            return bytes.length;
+        }
+    }
+
+    @Test
+    void visitOfALargeByteArrayNoticesACancellation() {
+        Clock clock = Environment.system().clock();
+        var cancellation = new Cancellation();
+        var budget =
+                new Budget(
+                        clock,
+                        clock.deadline(Duration.ofHours(1)),
+                        1 << 20,
+                        cancellation,
+                        ResourceAccount.UNLIMITED);
+        cancellation.request();
+
+        assertThatThrownBy(() -> budget.visit(new Megabyte())).hasMessageContaining("cancelled");
+    }
+}
