@@ -24,6 +24,9 @@ final class Bookmarks {
     private static final String WRITE = "hedgerow:";
     private static final String READ = "hedgerow-read:";
 
+    /** Overlapping reads would otherwise pass on every branch that a driver has ever written. */
+    private static final int WRITES_MAX = 100;
+
     private final String own;
 
     /** The newest by {@code GRAPH:BRANCH}. */
@@ -35,9 +38,13 @@ final class Bookmarks {
     Bookmarks(List<String> bookmarks, Database database) {
         own = database.graph().id().value() + ":" + database.at();
         for (String bookmark : bookmarks) {
-            for (String entry : bookmark.split(" ", -1)) {
-                add(entry);
+            // split() would allocate all entries of a huge text before the first is rejected
+            int from = 0;
+            for (int to = bookmark.indexOf(' '); to >= 0; to = bookmark.indexOf(' ', from)) {
+                add(bookmark.substring(from, to));
+                from = to + 1;
             }
+            add(bookmark.substring(from));
         }
     }
 
@@ -55,6 +62,12 @@ final class Bookmarks {
                         .orElseThrow(() -> invalid(entry));
         if (isWrite) {
             writes.merge(branch, commit, CommitTimestamp::max);
+        }
+        if (writes.size() > WRITES_MAX) {
+            writes.entrySet().stream()
+                    .filter(each -> !each.getKey().equals(own))
+                    .min(Map.Entry.comparingByValue())
+                    .ifPresent(oldest -> writes.remove(oldest.getKey()));
         }
     }
 

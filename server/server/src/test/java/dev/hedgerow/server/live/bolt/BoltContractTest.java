@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hedgerow.bolt.BoltLimits;
+import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.server.live.BoltDrivers;
 import dev.hedgerow.server.live.LiveServer;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -128,6 +130,35 @@ final class BoltContractTest {
             assertThat(List.of(rows(session, COUNT), rows(session, COUNT))).containsOnly("[[1]]");
         }
         assertThat(rows(admin, COUNT)).isEqualTo("[[0]]");
+    }
+
+    @Test
+    void readRepeatsOnlyItsOwnWriteAndTheNewestOthers() {
+        create("open");
+        ok(server.post(path + "/release", Map.of("action", "promote")));
+        String own;
+        try (Session session = admin.session()) {
+            rows(session, "CREATE ()");
+            own = bookmark(session);
+        }
+        String prefix = own.substring(0, own.indexOf(":main:"));
+        List<String> others =
+                IntStream.range(0, 300)
+                        .mapToObj(i ->
+                                "%s:b%d:%s"
+                                        .formatted(
+                                                prefix, i, new CommitTimestamp(Long.MAX_VALUE - i)))
+                        .toList();
+        var sent = Bookmark.from(own + " " + String.join(" ", others.reversed()));
+
+        try (Session session =
+                admin.session(SessionConfig.builder().withBookmarks(Set.of(sent)).build())) {
+            assertThat(rows(session, COUNT)).isEqualTo("[[1]]");
+            assertThat(bookmark(session).split(" "))
+                    .hasSize(101)
+                    .contains(own)
+                    .containsAll(others.subList(0, 99));
+        }
     }
 
     @Test
