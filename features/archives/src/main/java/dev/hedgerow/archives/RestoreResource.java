@@ -264,7 +264,7 @@ record RestoreResource(Core core) {
                                         .formatted(time))));
         core.engine()
                 .replacement()
-                .replace(tx, change, graph, staged, Branch.Rules.NONE, principal.origin())
+                .replace(tx, change, graph, staged, principal.origin())
                 .forEach(each -> omitted.add(new Graph.Omission(each.kind(), each.detail())));
         core.audit()
                 .record(

@@ -41,15 +41,16 @@ import java.util.function.Function;
  * transactions belong to the old id, so nothing has to invalidate them. The registry {@linkplain
  * Intent#replace follows} as it does for a rename, and transfers the tokens.
  *
- * <p>The successor records all of its predecessors, in subspace 20. Their backups are its own, and
- * each of its erasures purges them.
+ * <p>A restored successor records all of its predecessors, in subspace 20. Their backups are its
+ * own, and each of its erasures purges them. An empty successor has none of their rows, and records
+ * none.
  *
  * <pre>
  * 'replaced' graph predecessor  its deletion, epoch, last erasure or null, whether it is purged
  * </pre>
  */
 public final class GraphReplacement {
-    /** The maximum number of times that a graph can be replaced. */
+    /** The maximum number of times that a graph can be restored in place. */
     public static final int PREDECESSORS_MAX = 1_000;
 
     private static final Subspace SERVICE = new Subspace(20, "service");
@@ -130,11 +131,23 @@ public final class GraphReplacement {
     /**
      * Deletes a graph, and publishes an {@linkplain UnlistedGraphs unlisted} one in its place.
      *
-     * @param main the least protection of the successor's main
      * @return what the successor does not get, beyond the rows that are newer than its backup
      * @throws HedgerowException LOCKED during an erasure or a move; LIMIT_EXCEEDED
      */
     public List<Omission> replace(
+            Transaction tx,
+            CatalogChanges.Change change,
+            CatalogEntry graph,
+            Graphs.Staged restored,
+            Origin origin) {
+        record(tx, graph, restored.id());
+        return swap(tx, change, graph, restored, Branch.Rules.NONE, origin);
+    }
+
+    /**
+     * @param main the least protection of the successor's main
+     */
+    private List<Omission> swap(
             Transaction tx,
             CatalogChanges.Change change,
             CatalogEntry graph,
@@ -151,7 +164,6 @@ public final class GraphReplacement {
                             "The backup lacks the protected branches %s: create and protect them again"
                                     .formatted(String.join(", ", missing))));
         }
-        record(tx, graph, successor);
         engine.parts().all().forEach(part -> omitted.addAll(part.replaced(tx, graph, successor)));
         if (engine.operations().inFlight(tx, Target.shared("graph", graph.id().value()))) {
             omitted.add(
@@ -198,7 +210,7 @@ public final class GraphReplacement {
                         var _ =
                                 engine.store()
                                         .transact(tx ->
-                                                replace(
+                                                swap(
                                                         tx,
                                                         change,
                                                         confirm.apply(tx, empty.id()),
@@ -225,7 +237,7 @@ public final class GraphReplacement {
         if (earlier.size() >= PREDECESSORS_MAX) {
             throw HedgerowException.of(
                     Failure.LIMIT_EXCEEDED,
-                    "Cannot replace '%s' more than %,d times: delete it and create it again, or restore it under another name"
+                    "Cannot restore '%s' in place more than %,d times: restore it under another name"
                             .formatted(graph.name(), PREDECESSORS_MAX));
         }
         earlier.forEach(each -> each.put(tx, successor));

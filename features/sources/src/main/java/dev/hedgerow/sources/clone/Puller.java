@@ -381,7 +381,6 @@ final class Puller {
                                             change,
                                             core.graphs().entry(tx, graph.id()),
                                             staged,
-                                            Branch.Rules.NONE,
                                             origin);
                         });
             }

@@ -104,6 +104,27 @@ final class ReplaceDatabaseTest {
     }
 
     @Test
+    void erasureInTheNewGraphLeavesTheOldOneRecoverable() {
+        create("open");
+        rows(admin, "CREATE ()");
+        String old = server.get(path).text("id");
+        rows(admin, replace());
+        String node =
+                ok(server.cypher(server.token(), graph, "main", "CREATE (n) RETURN elementId(n)"))
+                        .json()
+                        .at("/rows/0/0")
+                        .asString();
+
+        String erasure =
+                ok(server.post(path + "/erase", Map.of("type", "Node", "key", List.of(node))))
+                        .text("id");
+
+        assertThat(server.ended(erasure).get("state").asString()).isEqualTo("succeeded");
+        ok(server.post("/v1/graphs/%s/undelete".formatted(old), Map.of("name", graph + "-old")));
+        assertThat(rows(admin, "USE `%s-old` %s".formatted(graph, COUNT))).isEqualTo("[[1]]");
+    }
+
+    @Test
     void replacementNeedsTheRightsToDeleteAndToCreate() {
         create("open");
         rows(admin, "CREATE ()");
