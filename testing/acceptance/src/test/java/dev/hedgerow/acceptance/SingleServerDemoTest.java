@@ -40,7 +40,19 @@ final class SingleServerDemoTest {
         PackagedCommand.Result demo = demo(temporary, "");
 
         assertThat(demo.code()).as(demo.out() + demo.err()).isZero();
-        assertThat(demo.out()).contains("ABE → ", "; 0 failed", "The server was stopped");
+        assertThat(demo.out())
+                .containsSubsequence(
+                        "cannot write to the branch 'main'",
+                        "FAILED  state-codes",
+                        "Left out 1 row",
+                        "Merged review 1",
+                        "Manual edits kept: 2 rows",
+                        "nightly",
+                        "\"Carlsbad\"",
+                        "robin",
+                        "agent/more-cities  main",
+                        "hedgerow demo --fleet",
+                        "The server was stopped");
         assertThat(processes(temporary)).isEmpty();
         assertThat(temporary).isEmptyDirectory();
     }
@@ -48,12 +60,7 @@ final class SingleServerDemoTest {
     @Test
     @LongTier
     void secondAgentRecallsWhatAPersonHasAccepted() {
-        PackagedCommand.Result demo =
-                new PackagedCommand(PackagedServer.distribution(), folder)
-                        .run(Map.of(), "demo", "--agent");
-
-        assertThat(demo.code()).as(demo.out() + demo.err()).isZero();
-        assertThat(demo.out())
+        assertThat(play("--agent"))
                 .containsSubsequence(
                         "Wren's first conversation",
                         "→ nothing",
@@ -62,6 +69,36 @@ final class SingleServerDemoTest {
                         "left out",
                         "\"Never store card numbers",
                         "as PDF by e-mail. (replaces ");
+    }
+
+    @Test
+    @LongTier
+    void staleGraphIsSwappedUnderItsLockWhileAReaderContinues() {
+        assertThat(play("--source"))
+                .containsSubsequence(
+                        "warning: behind the source",
+                        "is held by nightly",
+                        "saw [3000, 3376]; 0 failed");
+    }
+
+    @Test
+    @LongTier
+    void schemaChangeStaysInFlightAndResumesAfterACrash() {
+        assertThat(play("--migration"))
+                .containsSubsequence(
+                        "expire-branches has succeeded",
+                        "in flight: apply-schema is running",
+                        "killed after",
+                        "resumed by itself",
+                        "1000000  1000000000");
+    }
+
+    private String play(String option) {
+        PackagedCommand.Result demo =
+                new PackagedCommand(PackagedServer.distribution(), folder)
+                        .run(Map.of(), "demo", option);
+        assertThat(demo.code()).as(demo.out() + demo.err()).isZero();
+        return demo.out();
     }
 
     @Test

@@ -65,7 +65,7 @@ public final class CellCommands implements PlainCommand.Group {
                         "STATE",
                         "TIER",
                         "ZONES",
-                        ">NODES",
+                        ">MEMBERS",
                         ">GRAPHS",
                         ">STORED",
                         ">FREE",

@@ -13,8 +13,6 @@ import dev.hedgerow.client.GraphClient;
 import dev.hedgerow.client.HedgerowClient;
 import dev.hedgerow.client.McpMessages;
 import dev.hedgerow.kernel.Environment;
-import dev.hedgerow.kernel.Failure;
-import dev.hedgerow.kernel.HedgerowException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -58,15 +56,10 @@ final class AgentScript {
                 () -> require(!new Conversation("wren").recall(ALLERGY).isEmpty()));
         demoOutput.step(
                 "Robin's second conversation: it hears why, and corrects a fact", this::correct);
-        demoOutput.end();
     }
 
     private static void require(boolean holds) {
-        if (!holds) {
-            throw HedgerowException.of(
-                    Failure.INTERNAL,
-                    "The demo failed: a step returned an unexpected result. This is an internal error: please report it");
-        }
+        DemoOutput.require(holds, "the last tool must return the expected result");
     }
 
     private void create() {

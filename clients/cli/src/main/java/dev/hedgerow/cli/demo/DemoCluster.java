@@ -11,12 +11,12 @@ import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Task;
+import java.net.http.HttpClient;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /** The servers of a cluster on this machine, each a process with its own data directory. */
 final class DemoCluster implements DemoServers {
@@ -30,11 +30,13 @@ final class DemoCluster implements DemoServers {
     private final DemoOutput demoOutput;
     private final Path launcher;
     private final Path folder;
+    private final int port;
     private final Environment environment;
     private final List<ServerProcess> servers = new ArrayList<>();
-    private @Nullable FailoverSteps failover;
 
-    DemoCluster(DemoOutput demoOutput, Path launcher, Path folder, Environment environment) {
+    DemoCluster(
+            DemoOutput demoOutput, Path launcher, Path folder, int port, Environment environment) {
+        this.port = port;
         this.demoOutput = demoOutput;
         this.launcher = launcher;
         this.folder = folder;
@@ -72,7 +74,14 @@ final class DemoCluster implements DemoServers {
     }
 
     private ServerProcess server(int number) {
-        return new ServerProcess(launcher, folder.resolve("server-" + number), 0, environment);
+        var server =
+                new ServerProcess(
+                        launcher,
+                        folder.resolve("server-" + number),
+                        number == 1 ? port : 0,
+                        environment);
+        server.addFlags(List.of("--dynamodb-port", "0", "--dynamodb-unsigned"));
+        return server;
     }
 
     /** A client that continues with another server if one does not answer. */
@@ -110,19 +119,22 @@ final class DemoCluster implements DemoServers {
                                 "The demo failed because its cluster has no leader: run the demo again"));
     }
 
-    @Override
-    public void playHalfway(String graph) {
-        var steps = new FailoverSteps(demoOutput, this, environment, graph);
-        demoOutput.step("Kill the leader with -9 while a client writes", steps::killLeader);
-        failover = steps;
+    List<ServerProcess> servers() {
+        return servers;
     }
 
-    @Override
-    public void playLast(String graph) {
-        FailoverSteps steps = failover;
-        if (steps != null) {
-            demoOutput.step("Start the killed server again", steps::restart);
+    void play(Flights flights) {
+        flights.load(demoOutput, client());
+        try (HttpClient http =
+                HttpClient.newBuilder()
+                        .version(HttpClient.Version.HTTP_1_1)
+                        .proxy(HttpClient.Builder.NO_PROXY)
+                        .build()) {
+            new PartitionSteps(demoOutput, this, environment, http).run();
         }
+        var steps = new FailoverSteps(demoOutput, this, environment, Flights.GRAPH);
+        demoOutput.step("Kill the leader with -9 while a client writes", steps::killLeader);
+        demoOutput.step("Start the killed server again", steps::restart);
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.hedgerow.cli.demo;
 import dev.hedgerow.cli.session.Options;
 import dev.hedgerow.cli.session.Versions;
 import dev.hedgerow.cli.terminal.Terminal;
+import dev.hedgerow.client.HedgerowClient;
 import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
@@ -11,6 +12,8 @@ import dev.hedgerow.kernel.Platform;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -20,6 +23,15 @@ import picocli.CommandLine.Option;
 @Command
 public final class DemoCommand {
     private static final int CLUSTER = 3;
+
+    private enum Kind {
+        REVIEW,
+        AGENT,
+        SOURCE,
+        MIGRATION,
+        CLUSTER,
+        FLEET
+    }
 
     private final Terminal terminal;
     private final Environment environment;
@@ -37,17 +49,23 @@ public final class DemoCommand {
             @Option(names = "--port", paramLabel = "PORT", defaultValue = "0") int port,
             @Option(names = "--servers", paramLabel = "N", defaultValue = "1") int count,
             @Option(names = "--agent") boolean agent,
+            @Option(names = "--source") boolean source,
+            @Option(names = "--migration") boolean migration,
             @Option(names = "--fleet") boolean fleet)
             throws IOException {
-        if (fleet && count != 1) {
+        List<Kind> kinds =
+                Stream.of(
+                                agent ? Kind.AGENT : null,
+                                source ? Kind.SOURCE : null,
+                                migration ? Kind.MIGRATION : null,
+                                fleet ? Kind.FLEET : null,
+                                count != 1 ? Kind.CLUSTER : null)
+                        .filter(Objects::nonNull)
+                        .toList();
+        if (kinds.size() > 1) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "Cannot combine --fleet with --servers: each demo cell runs one server");
-        }
-        if (agent && (fleet || count != 1)) {
-            throw HedgerowException.of(
-                    Failure.INVALID_REQUEST,
-                    "Cannot combine --agent with --servers or --fleet: it runs on one server");
+                    "Cannot run several demos at once: pass one of --agent, --source, --migration, --fleet and --servers");
         }
         if (count != 1 && count != CLUSTER) {
             throw HedgerowException.of(
@@ -57,38 +75,35 @@ public final class DemoCommand {
         if (fleet || count != 1) {
             Platform.requireClusters("This demo");
         }
-        play(count, fleet, port, agent, exit);
+        play(kinds.isEmpty() ? Kind.REVIEW : kinds.getFirst(), port, exit);
         return 0;
     }
 
-    private void play(int count, boolean fleet, int port, boolean agent, boolean exit)
-            throws IOException {
-        Path home = Versions.home();
+    private void play(Kind kind, int port, boolean exit) throws IOException {
         Path folder = folder();
         DemoOutput demoOutput = new DemoOutput(terminal, environment.clock());
         Path launcher = Versions.launcher();
-        // the log is written next to the data directory
-        Path data =
-                options.data.isPresent() ? folder : Files.createDirectory(folder.resolve("data"));
+        var flights = new Flights(Versions.home().resolve("examples/flights"));
+        var single = new SingleServer(demoOutput, launcher, folder, port, environment);
         DemoServers servers =
-                fleet
-                        ? new DemoFleet(demoOutput, launcher, data, port, environment)
-                        : count == 1
-                                ? new SingleServer(demoOutput, launcher, data, port, environment)
-                                : new DemoCluster(demoOutput, launcher, data, environment);
-        if (agent && servers instanceof SingleServer single) {
-            single.forAgents();
-        }
+                switch (kind) {
+                    case FLEET -> new DemoFleet(demoOutput, launcher, folder, port, environment);
+                    case CLUSTER ->
+                            new DemoCluster(demoOutput, launcher, folder, port, environment);
+                    default -> single;
+                };
         boolean keepRunning = false;
         try {
-            var script =
-                    new DemoScript(
-                            demoOutput, servers, environment, home.resolve("examples/flights"));
-            if (agent) {
-                script.runAgent();
-            } else {
-                script.run();
+            HedgerowClient client = servers.start();
+            switch (kind) {
+                case REVIEW -> new ReviewScript(demoOutput, single, flights).run();
+                case AGENT -> new AgentScript(demoOutput, environment, client).run();
+                case SOURCE -> new SourceScript(demoOutput, single, flights, environment).run();
+                case MIGRATION -> new MigrationScript(demoOutput, single).run();
+                case CLUSTER -> ((DemoCluster) servers).play(flights);
+                case FLEET -> ((DemoFleet) servers).play(flights);
             }
+            demoOutput.end();
             keepRunning = !exit && terminal.live();
         } finally {
             if (!keepRunning) {

@@ -2,17 +2,18 @@ package dev.hedgerow.cli.demo;
 
 import dev.hedgerow.api.Cell;
 import dev.hedgerow.api.FleetEndpoints;
+import dev.hedgerow.api.Graph;
 import dev.hedgerow.api.OfGraph;
 import dev.hedgerow.api.Operation;
+import dev.hedgerow.api.Query;
 import dev.hedgerow.api.Volume;
 import dev.hedgerow.cli.admin.CellCommands;
 import dev.hedgerow.client.HedgerowClient;
 import dev.hedgerow.client.ServerProcess;
-import dev.hedgerow.kernel.Clock;
-import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Task;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -26,10 +27,10 @@ import java.util.stream.IntStream;
 /** Three cells on this machine. One is on a volume of the local provider, with a spare instance. */
 final class DemoFleet implements DemoServers {
     private static final String ON_VOLUME = "west";
-    private static final int CUSTOMERS = 9;
+    private static final int CUSTOMERS = 24;
     private static final int VOLUME_GIB = 4_096;
     private static final Duration LOAD = Duration.ofSeconds(1);
-    private static final Duration START_MAX = Duration.ofMinutes(2);
+
     private final DemoOutput out;
     private final Path launcher;
     private final Path folder;
@@ -82,14 +83,109 @@ final class DemoFleet implements DemoServers {
         out.line(
                 "Three cells form a fleet after %s; all requests go to %s"
                         .formatted(out.since(begun), control.url()));
-        out.step(
-                "Create a graph for each of %d customers".formatted(CUSTOMERS),
-                () -> {
-                    IntStream.rangeClosed(1, CUSTOMERS)
-                            .forEach(number -> client.graphs().create("cust/" + number));
-                    out.table(CellCommands.table(client.call(FleetEndpoints.LIST_CELLS).cells()));
-                });
         return client;
+    }
+
+    void play(Flights flights) {
+        out.step(
+                "%d clients each create a graph at the same moment, in two cells"
+                        .formatted(CUSTOMERS),
+                this::allocate);
+        flights.load(out, control.client(PATIENCE));
+        out.step("Move it to another cell while a client writes", () -> move(Flights.GRAPH));
+        out.step(
+                "Kill the server of %s with -9 and wait: after 30 s a spare takes over its volume"
+                        .formatted(ON_VOLUME),
+                this::replace);
+    }
+
+    private static List<String> customers() {
+        return IntStream.rangeClosed(1, CUSTOMERS).mapToObj(number -> "cust/" + number).toList();
+    }
+
+    private void allocate() {
+        HedgerowClient client = control.client(PATIENCE);
+        List<Task<?>> creations =
+                customers().stream()
+                        .<Task<?>>map(name ->
+                                Task.start(
+                                        environment.threads(),
+                                        "demo-customer",
+                                        () -> {
+                                            // Creations at the same moment see the same loads, and
+                                            // could all choose one cell.
+                                            String cell =
+                                                    customers().indexOf(name) % 2 == 0
+                                                            ? "east"
+                                                            : ON_VOLUME;
+                                            var _ =
+                                                    client.graphs()
+                                                            .create(
+                                                                    new Graph.CreateGraph(
+                                                                            name,
+                                                                            Optional.empty(),
+                                                                            Optional.empty(),
+                                                                            Optional.of(
+                                                                                    new Cell
+                                                                                            .Requirements(
+                                                                                            Optional
+                                                                                                    .empty(),
+                                                                                            Optional
+                                                                                                    .empty(),
+                                                                                            Optional
+                                                                                                    .of(
+                                                                                                            cell),
+                                                                                            Optional
+                                                                                                    .empty()))));
+                                            var _ =
+                                                    client.graph(name)
+                                                            .query(
+                                                                    Query.builder(
+                                                                                    "CREATE (:Owner {name: $name})")
+                                                                            .parameters(
+                                                                                    Map.of(
+                                                                                            "name",
+                                                                                            name))
+                                                                            .build());
+                                        }))
+                        .toList();
+        creations.forEach(Task::await);
+        List<Cell> cells = client.call(FleetEndpoints.LIST_CELLS).cells();
+        out.table(CellCommands.table(cells));
+        DemoOutput.require(
+                cells.stream().mapToLong(Cell::graphs).sum() == CUSTOMERS,
+                "the registry must count each graph once");
+        out.line("the registry has all %d graphs".formatted(CUSTOMERS));
+        verifyRoutes(client);
+    }
+
+    /** Each graph knows its name, so a query that reaches another one shows. */
+    private void verifyRoutes(HedgerowClient client) {
+        long onVolume = 0;
+        for (String name : customers()) {
+            DemoOutput.require(
+                    client.graph(name)
+                            .query(Query.of("MATCH (o:Owner) RETURN o.name"))
+                            .rows()
+                            .equals(List.of(List.of(name))),
+                    "a query must reach " + name);
+            onVolume +=
+                    client.call(FleetEndpoints.SHOW_PLACEMENT, new OfGraph(name))
+                                    .cell()
+                                    .equals(ON_VOLUME)
+                            ? 1
+                            : 0;
+        }
+        out.line(
+                "%d queries through one address each reached their graph, %d of them in %s at %s"
+                        .formatted(
+                                CUSTOMERS,
+                                onVolume,
+                                ON_VOLUME,
+                                servers.getOrDefault(
+                                                ON_VOLUME,
+                                                Objects.requireNonNull(servers.get("spare")))
+                                        .url()));
     }
 
     /** Waits for an instance of the provider in a state. */
@@ -99,22 +195,12 @@ final class DemoFleet implements DemoServers {
 
     private Volume.Machine awaitProvider(
             HedgerowClient client, Predicate<Volume.Machine> wanted, String what) {
-        Clock clock = environment.clock();
-        for (Deadline end = clock.deadline(START_MAX);
-                !end.passed(clock);
-                clock.sleep(Duration.ofMillis(100))) {
-            Optional<Volume.Machine> found =
-                    client.call(FleetEndpoints.SHOW_PROVIDER).instances().stream()
-                            .filter(wanted)
-                            .findFirst();
-            if (found.isPresent()) {
-                return found.get();
-            }
-        }
-        throw HedgerowException.of(
-                Failure.UNAVAILABLE,
-                "Timed out waiting until an instance %s; see the logs in %s"
-                        .formatted(what, folder));
+        return out.await(
+                "an instance " + what,
+                () ->
+                        client.call(FleetEndpoints.SHOW_PROVIDER).instances().stream()
+                                .filter(wanted)
+                                .findFirst());
     }
 
     private static void await(HedgerowClient client, Operation started) {
@@ -128,11 +214,6 @@ final class DemoFleet implements DemoServers {
                                     .map(Operation.OperationError::detail)
                                     .orElse(ended.state()));
         }
-    }
-
-    @Override
-    public void playHalfway(String graph) {
-        out.step("Move it to another cell while a client writes", () -> move(graph));
     }
 
     private void move(String name) {
@@ -149,14 +230,6 @@ final class DemoFleet implements DemoServers {
         writer.verify();
     }
 
-    @Override
-    public void playLast(String graph) {
-        out.step(
-                "Kill the server of %s with -9 and wait: after 30 s a spare takes over its volume"
-                        .formatted(ON_VOLUME),
-                this::replace);
-    }
-
     private void replace() {
         HedgerowClient client = control.client(PATIENCE);
         List<String> before = heads(client);
@@ -171,14 +244,12 @@ final class DemoFleet implements DemoServers {
                                 "takes over the volume")
                         .lastOperation()
                         .orElseThrow());
-        if (!heads(client).equals(before)) {
-            throw HedgerowException.of(
-                    Failure.CORRUPT,
-                    "The demo failed: the graphs changed when the server was replaced. This is an internal error: please report it");
-        }
+        DemoOutput.require(heads(client).equals(before), "the graphs must survive the replacement");
+        Objects.requireNonNull(servers.get("spare")).awaitStart();
         out.line(
                 "replaced in %s; all %d graphs have their last commits"
                         .formatted(out.since(begun), before.size()));
+        verifyRoutes(client);
         out.table(CellCommands.table(client.call(FleetEndpoints.LIST_CELLS).cells()));
     }
 

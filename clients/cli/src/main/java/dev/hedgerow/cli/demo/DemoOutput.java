@@ -1,20 +1,24 @@
 package dev.hedgerow.cli.demo;
 
-import dev.hedgerow.api.QueryResult;
-import dev.hedgerow.cli.terminal.ResultTable;
 import dev.hedgerow.cli.terminal.Styled;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.Terminal;
 import dev.hedgerow.cli.terminal.TextFormat;
 import dev.hedgerow.client.ServerProcess;
 import dev.hedgerow.kernel.Clock;
+import dev.hedgerow.kernel.Deadline;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Platform;
 import dev.hedgerow.kernel.ShellWords;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Prints the steps of the demo. */
 final class DemoOutput {
     private static final String INDENT = "   ";
+    private static final Duration WAIT_MAX = Duration.ofMinutes(2);
 
     private final Terminal terminal;
     private final Clock clock;
@@ -47,12 +51,35 @@ final class DemoOutput {
         table.print(terminal, INDENT);
     }
 
-    /** Prints the first rows of a result, and its commit. */
-    void answer(QueryResult queryResult, int rowsMax) {
-        ResultTable.table(queryResult, rowsMax).print(terminal, INDENT);
-        int more = queryResult.rows().size() - rowsMax;
-        String rest = more > 0 ? "… and %s more; ".formatted(TextFormat.count(more)) : "";
-        line(terminal.faint(rest + String.join("; ", ResultTable.summary(queryResult))));
+    void command(String text) {
+        terminal.out()
+                .println(Styled.of(INDENT).then(terminal.faint("$ ")).then(terminal.bold(text)));
+    }
+
+    /** Ends the demo unless it has shown what it claims. */
+    static void require(boolean holds, String claim) {
+        if (!holds) {
+            throw HedgerowException.of(
+                    Failure.INTERNAL,
+                    "The demo failed: %s. This is an internal error: please report it"
+                            .formatted(claim));
+        }
+    }
+
+    /** Polls until there is a value, for at most two minutes. */
+    <T> T await(String condition, Supplier<Optional<T>> value) {
+        for (Deadline end = clock.deadline(WAIT_MAX);
+                !end.passed(clock);
+                clock.sleep(Duration.ofMillis(20))) {
+            Optional<T> found = value.get();
+            if (found.isPresent()) {
+                return found.get();
+            }
+        }
+        throw HedgerowException.of(
+                Failure.UNAVAILABLE,
+                "The demo timed out waiting until %s: run it with --data, and read the logs there"
+                        .formatted(condition));
     }
 
     String since(long nanos) {
@@ -80,5 +107,22 @@ final class DemoOutput {
     void end() {
         terminal.out().println();
         line(terminal.bold("The demo took %s.".formatted(since(begunNanos))));
+        line("More demos:");
+        table(
+                Table.of("COMMAND", "SHOWS")
+                        .row("hedgerow demo", "an agent's changes are checked, reviewed and kept")
+                        .row("hedgerow demo --agent", "two agents share a reviewed memory")
+                        .row(
+                                "hedgerow demo --source",
+                                "a stale graph is rebuilt and swapped under its readers")
+                        .row(
+                                "hedgerow demo --migration",
+                                "a schema change stays in flight, and survives kill -9")
+                        .row(
+                                "hedgerow demo --servers 3",
+                                "a leader that is cut off serves no stale read")
+                        .row(
+                                "hedgerow demo --fleet",
+                                "graphs are allocated, moved, and found after a lost instance"));
     }
 }

@@ -15,12 +15,6 @@ interface DemoServers {
     /** Starts the servers, and prints where they are. */
     HedgerowClient start();
 
-    /** Plays the steps after the first queries, if there are any. */
-    void playHalfway(String graph);
-
-    /** Plays the last step. */
-    void playLast(String graph);
-
     void stop();
 
     /** Prints how to go on with servers that keep running. */

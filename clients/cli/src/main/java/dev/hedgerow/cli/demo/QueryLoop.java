@@ -12,20 +12,19 @@ import java.util.concurrent.locks.ReentrantLock;
 
 /** Runs one query repeatedly until it is stopped, and counts the results. */
 final class QueryLoop {
-    private static final Query QUESTION =
-            Query.of("MATCH (a:Airport)-[r:Route]->(b:Airport) RETURN count(*), sum(r.flights)");
-
+    private final Query question;
     private final GraphClient graph;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition answered = lock.newCondition();
     private final Thread thread;
-    private final Set<String> commits = new TreeSet<>();
+
     private final Set<String> answers = new TreeSet<>();
     private boolean stopped;
     private long queries;
     private long failures;
 
-    QueryLoop(GraphClient graph, Threads threads) {
+    QueryLoop(GraphClient graph, Query question, Threads threads) {
+        this.question = question;
         this.graph = graph;
         this.thread = threads.start("reader", this::read);
     }
@@ -38,7 +37,7 @@ final class QueryLoop {
     private boolean ask() {
         QueryResult result = null;
         try {
-            result = graph.query(QUESTION);
+            result = graph.query(question);
         } catch (ClientException e) {
             // counted below
         }
@@ -48,8 +47,8 @@ final class QueryLoop {
             if (result == null) {
                 failures++;
             } else {
-                commits.add(result.commit());
-                answers.add(result.rows().toString());
+
+                answers.add(String.valueOf(result.rows().getFirst().getFirst()));
             }
             answered.signalAll();
             return !stopped;
@@ -93,13 +92,8 @@ final class QueryLoop {
         return failures;
     }
 
-    /** The number of different commits in all results. */
-    int commits() {
-        return commits.size();
-    }
-
-    /** The number of different results. */
-    int answers() {
-        return answers.size();
+    /** The different first values of the results. */
+    Set<String> answers() {
+        return answers;
     }
 }

@@ -1,78 +1,63 @@
 package dev.hedgerow.cli.demo;
 
-import dev.hedgerow.api.Graph;
-import dev.hedgerow.api.Query;
-import dev.hedgerow.cli.terminal.CellFormat;
-import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.client.HedgerowClient;
 import dev.hedgerow.client.ServerProcess;
 import dev.hedgerow.kernel.Environment;
-import dev.hedgerow.kernel.Failure;
-import dev.hedgerow.kernel.HedgerowException;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
-/** One server, which is killed and started again in the last step. */
+/** One server, with a working directory for commands beside its data. */
 final class SingleServer implements DemoServers {
-    private final DemoOutput demoOutput;
+    private final DemoOutput out;
     private final ServerProcess process;
-    private final Path folder;
+    private final DemoShell shell;
+    private final Environment environment;
+    private @Nullable HedgerowClient client;
 
-    private String example = "flights \"MATCH (a:Airport) RETURN a.name LIMIT 5\"";
-
-    SingleServer(
-            DemoOutput demoOutput, Path launcher, Path folder, int port, Environment environment) {
-        this.demoOutput = demoOutput;
-        this.folder = folder;
-        this.process = new ServerProcess(launcher, folder, port, environment);
-    }
-
-    /** Prepares the server for {@link AgentScript}. */
-    void forAgents() {
-        example = "memory \"MATCH (f:Fact) RETURN f.text\"";
+    SingleServer(DemoOutput out, Path launcher, Path folder, int port, Environment environment)
+            throws IOException {
+        this.out = out;
+        this.environment = environment;
+        this.process = new ServerProcess(launcher, folder.resolve("data"), port, environment);
+        Path files = Files.createDirectory(folder.resolve("files")).toRealPath();
+        this.shell = new DemoShell(out, launcher, files, process, Optional.empty());
+        process.addFlags(List.of("--source-locations", files.toString()));
     }
 
     @Override
     public HedgerowClient start() {
-        long begun = demoOutput.now();
-        HedgerowClient client = process.startReady(DemoServers.PATIENCE);
-        demoOutput.line(
-                "A server started in %s at %s".formatted(demoOutput.since(begun), process.url()));
+        long begun = out.now();
+        client = process.startReady(PATIENCE);
+        out.line("A server started in %s at %s".formatted(out.since(begun), process.url()));
         return client;
     }
 
-    @Override
-    public void playHalfway(String graph) {
-        // a single server can only be killed at the end
-    }
-
-    @Override
-    public void playLast(String graph) {
-        demoOutput.step("Kill the server with -9 and start it again", () -> kill(graph));
-    }
-
-    private void kill(String name) {
-        Graph before = process.client(DemoServers.PATIENCE).graph(name).show();
+    void kill() {
+        process.keepPort();
         process.kill();
-        long begun = demoOutput.now();
-        HedgerowClient server = process.startReady(DemoServers.PATIENCE);
-        demoOutput.line("up again in %s".formatted(demoOutput.since(begun)));
-        Graph after = server.graph(name).show();
-        Table table = Table.of("", "HEAD", "CONTENT");
-        table.row("before", before.commit(), CellFormat.totals(before.counts()));
-        table.row("after", after.commit(), CellFormat.totals(after.counts()));
-        demoOutput.table(table);
-        demoOutput.answer(
-                server.graph(name)
-                        .query(
-                                Query.builder("MATCH (a:Airport) RETURN count(*) AS airports")
-                                        .minCommit(before.commit())
-                                        .build()),
-                1);
-        if (!before.commit().equals(after.commit()) || !before.counts().equals(after.counts())) {
-            throw HedgerowException.of(
-                    Failure.CORRUPT,
-                    "The demo failed: the graph changed when the server was killed and restarted. This is an internal error: please report it");
-        }
+    }
+
+    void restart() {
+        var _ = start();
+    }
+
+    /** A client with the administrator's token. */
+    HedgerowClient client() {
+        return Objects.requireNonNull(client);
+    }
+
+    HedgerowClient client(String token) {
+        return HedgerowClient.connect(
+                client().address().withToken(Optional.of(token)), environment, PATIENCE);
+    }
+
+    DemoShell shell() {
+        return shell;
     }
 
     @Override
@@ -82,9 +67,6 @@ final class SingleServer implements DemoServers {
 
     @Override
     public void printSummary() {
-        demoOutput.line("The server keeps running; its data is in %s.".formatted(folder));
-        demoOutput.line("Try:   hedgerow query " + example);
-        demoOutput.line("Stop:  kill %d".formatted(process.pid()));
-        demoOutput.console(process);
+        DemoServers.printSummary(out, process.data(), "graph list", List.of(process));
     }
 }

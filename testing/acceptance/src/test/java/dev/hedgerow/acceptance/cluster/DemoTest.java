@@ -27,7 +27,11 @@ class DemoTest {
 
         assertThat(demo.code()).as(demo.out() + demo.err()).isZero();
         assertThat(demo.out())
-                .contains("killed the leader", "the killed server")
+                .contains(
+                        "TransactGetItems  → ServiceUnavailable",
+                        "→ price 5",
+                        "killed the leader",
+                        "the killed server")
                 .containsPattern("acknowledged after \\d+ ms");
     }
 
@@ -46,6 +50,10 @@ class DemoTest {
         System.out.println(demo.out());
         assertThat(demo.code()).as(demo.out() + demo.err()).isZero();
         assertThat(demo.out())
-                .contains("no request failed", "all 10 graphs have their last commits");
+                .contains(
+                        "no request failed",
+                        "the registry has all 24 graphs",
+                        "all 25 graphs have their last commits",
+                        "each reached their graph, 12 of them in west");
     }
 }
