@@ -42,7 +42,7 @@ def copy_linked(pages):
             if not target.is_file() or not target.is_relative_to(ROOT):
                 sys.exit(f"hedgerow: {name} links to {link}, which is not a file in the repository: correct the link")
             waiting.append(target)
-        # A search should not answer with a decision that a later one has superseded.
+        # A search should answer with the pages for users, not with design decisions.
         front = "---\nsearch: {exclude: true}\n---\n" if "decisions" in name.parts else ""
         (pages / name).write_text(front + unescape_bars(text), "utf-8")
 

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Who may merge a review, and the proof that they have seen what is merged (decision 0049). */
+/** Who may merge a review, and the proof that they have seen what is merged (decision 0111). */
 final class MergeRules {
     private MergeRules() {}
 

@@ -193,7 +193,7 @@ final class ReviewViews {
                         .map(StoredReview.Decision::view));
     }
 
-    /** What a reviewer has read, as one word (decision 0176). */
+    /** What a reviewer has read, as one word (decision 0111). */
     static String version(String digest, CommitTimestamp from, CommitTimestamp into) {
         return "%s.%s.%s".formatted(digest, from, into);
     }

@@ -35,7 +35,7 @@ import java.util.stream.Stream;
 
 /**
  * Compares the files of a release with the mapping of their dataset, and asks about what is missing
- * (decision 0178). It reads only headers, unless there is a new file or column to compare.
+ * (decision 0142). It reads only headers, unless there is a new file or column to compare.
  *
  * <p>The questions come in rounds, because each depends on the answers before it: the dataset, the
  * table of each file, and then the {@linkplain ColumnCheck columns}.

@@ -68,9 +68,9 @@
  *       to exit. If a full disk has destroyed the vote, the next start skips 2^32 terms, so that
  *       the member cannot vote twice in one term (decision 0028).
  *   <li><b>The disk hangs</b> for 4 s. The member neither sends nor answers Raft requests until the
- *       disk responds, so the others can elect a new leader (decision 0045).
+ *       disk responds, so the others can elect a new leader (decision 0028).
  *   <li><b>A member has lost committed entries</b>, or a leader would overwrite one. The member
- *       stops with {@code corrupt} (decision 0047).
+ *       stops with {@code corrupt} (decision 0028).
  *   <li><b>The majority is lost permanently.</b> {@link StoppedGroups} replays a stopped survivor's
  *       logs, including entries that it never saw committed (decision 0046).
  * </ul>

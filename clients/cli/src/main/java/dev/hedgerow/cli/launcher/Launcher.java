@@ -155,7 +155,7 @@ final class Launcher {
 
         if (command.has("--managed")) {
             // A library's server lives briefly, and C2 pays only in loops over rows (decision
-            // 0159).
+            // 0127).
             add("-XX:+UnlockDiagnosticVMOptions");
             add("-XX:CompilerDirectivesFile=" + new File(home, "lib/compiler.directives"));
             // Methods of the AOT cache run without profiling for about a million calls.

@@ -1,5 +1,5 @@
 /**
- * Shares CPU and memory between the queries and imports of all callers (decision 0050), and queues
+ * Shares CPU and memory between the queries and imports of all callers (decision 0153), and queues
  * writes that keep conflicting (decision 0054).
  */
 @NullMarked

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the stored nodes that the tables of a load can name, at a cost that follows the load and
- * not the graph (decision 0180). It may read more nodes, because {@link NodeJoin} compares the
+ * not the graph (decision 0141). It may read more nodes, because {@link NodeJoin} compares the
  * keys.
  *
  * <p>A uniqueness constraint has entries in the store, in which the keys of its label are looked

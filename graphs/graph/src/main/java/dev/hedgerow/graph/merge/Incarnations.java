@@ -64,7 +64,7 @@ final class Incarnations {
     /**
      * The versions as a merge compares them. Those of one entity have one incarnation, and a base
      * that both sides have deleted is absent, unless only one of them has created the id again: the
-     * deletion of the other must then conflict with the new entity (decision 0148).
+     * deletion of the other must then conflict with the new entity (decision 0112).
      */
     RowVersions aligned(
             @Nullable Map<Integer, Object> base,

@@ -36,7 +36,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a writer from choosing generated node ids (decision 0152). With the id of a node that is
+ * Keeps a writer from choosing generated node ids (decision 0132). With the id of a node that is
  * pending on another branch, it could make a later merge join that node with its own.
  *
  * <p>An id that both the branch and main lack is replaced by a SHA-256 hash of the actor and that
@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  * one opens. Invalid ids are left to {@link RowValidator}. Not thread-safe.
  *
  * <p>The rows of a clone also name their new relationships, whose hashes cover the type and the
- * ends (decision 0166). An insert keeps a derived id that {@code MERGE} could give it. Such a node
+ * ends (decision 0174). An insert keeps a derived id that {@code MERGE} could give it. Such a node
  * must come before its relationships.
  */
 public final class ActorIds implements AutoCloseable {
