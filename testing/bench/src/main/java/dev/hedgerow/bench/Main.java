@@ -106,10 +106,11 @@ public final class Main {
                                 .filter(arg -> arg.matches("--(only|scale|effort|rounds)=.*"))
                                 .toList()),
                 new LibraryBench(option(args, "--python=")),
-                new PeersBench(
+                PeersBench.costs(
                         option(args, "--python="),
                         factor(args, "--scale="),
                         option(args, "--rounds=")),
+                new PeersBench("anomalies", option(args, "--python="), List.of()),
                 new HttpBench(),
                 new BuildsBench(option(args, "--before=").map(Path::of)),
                 new ForwardBench(),
