@@ -1,5 +1,7 @@
 package dev.hedgerow.query;
 
+import dev.hedgerow.graph.Graph.CatalogEntry;
+import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
@@ -27,12 +29,14 @@ public final class MaterializationLocks {
     public static final Duration LEASE_MAX = Duration.ofHours(1);
 
     private final Store store;
+    private final Graphs graphs;
     private final Environment environment;
     private final Clock clock;
     private final Ids ids;
 
-    public MaterializationLocks(Store store, Environment environment) {
+    public MaterializationLocks(Store store, Graphs graphs, Environment environment) {
         this.store = store;
+        this.graphs = graphs;
         this.environment = environment;
         this.clock = environment.clock();
         this.ids = new Ids(environment);
@@ -60,7 +64,7 @@ public final class MaterializationLocks {
         Optional<LockView> other =
                 held(graph, row).filter(view -> !(resumes && view.holder().equals(holder)));
         if (other.isPresent()) {
-            throw locked(other.get());
+            throw locked(name(tx, graph), other.get());
         }
         var claim = new LockClaim(graph, holder, row.fence() + 1, ids.body());
         Instant now = Instant.ofEpochMilli(clock.millis());
@@ -117,10 +121,12 @@ public final class MaterializationLocks {
                                 .filter(holding -> holding.token().equals(claim.token()))
                                 .isPresent();
         if (!mine) {
-            throw lost(claim.graph(), "it was released or taken over, or the lock token is wrong");
+            throw lost(
+                    name(reader, claim.graph()),
+                    "it was released or taken over, or the lock token is wrong");
         }
         if (held(claim.graph(), row).isEmpty()) {
-            throw lost(claim.graph(), "its lease has expired");
+            throw lost(name(reader, claim.graph()), "its lease has expired");
         }
     }
 
@@ -225,14 +231,18 @@ public final class MaterializationLocks {
         }
     }
 
-    private static HedgerowException locked(LockView held) {
+    private String name(Reader reader, GraphId graph) {
+        return graphs.lastEntry(reader, graph).map(CatalogEntry::name).orElse(graph.value());
+    }
+
+    private static HedgerowException locked(String graph, LockView held) {
         return HedgerowException.of(
                 Failure.LOCKED,
                 "The materialization lock of the graph %s is held by %s until %s. Wait for it."
-                        .formatted(held.graph(), held.holder(), held.until()));
+                        .formatted(graph, held.holder(), held.until()));
     }
 
-    private static HedgerowException lost(GraphId graph, String why) {
+    private static HedgerowException lost(String graph, String why) {
         return HedgerowException.of(
                 Failure.STALE_EPOCH,
                 "The materialization lock of the graph %s is lost: %s. Acquire it again."

@@ -157,7 +157,7 @@ public final class Queries {
                         .map(files ->
                                 new GraphVersions(environment, settings.bytes(), files, search))
                         .orElseGet(() -> new GraphVersions(clock, settings.bytes(), search));
-        this.locks = new MaterializationLocks(store, environment);
+        this.locks = new MaterializationLocks(store, graphs, environment);
         this.releases = new Releases(store, versions, locks, clock);
         this.warm = new Warm(graphs, versions, releases, clock);
         graphs.useIndexes((id, branch, commit) -> versions.index(graphs.open(id), branch, commit));

@@ -46,7 +46,8 @@ class MaterializationLocksTest {
         LockClaim claim = fixture.lock("anna");
 
         HedgerowException thrown = refused(Failure.LOCKED, () -> fixture.lock("bert"));
-        assertThat(thrown).hasMessageContaining("anna");
+        assertThat(thrown)
+                .hasMessageContaining("graph %s is held by anna", fixture.graph.entry().name());
         assertThat(promote(claim).actor()).isEqualTo("ann");
         assertThat(claim.toString()).doesNotContain(claim.token());
     }
@@ -145,7 +146,7 @@ class MaterializationLocksTest {
                                 (_, _, _) -> {
                                     throw HedgerowException.of(Failure.UNAVAILABLE);
                                 });
-        var unreachable = new MaterializationLocks(down, fixture.environment);
+        var unreachable = new MaterializationLocks(down, fixture.graphs, fixture.environment);
 
         refused(Failure.UNAVAILABLE, () -> unreachable.acquire(graph, "bert", LEASE));
         refused(Failure.UNAVAILABLE, () -> unreachable.inspect(graph));
