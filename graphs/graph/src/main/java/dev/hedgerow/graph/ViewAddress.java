@@ -99,6 +99,12 @@ public sealed interface ViewAddress {
      * @throws HedgerowException INVALID_REQUEST if the text is invalid
      */
     static ViewAddress parse(String text) {
+        if (text.endsWith("^")) {
+            throw HedgerowException.of(
+                    Failure.INVALID_REQUEST,
+                    "Invalid version '%.120s': write ~1 instead of ^, as in main~1"
+                            .formatted(text));
+        }
         if (text.indexOf('~') > 0) {
             return Ancestor.parse(text);
         }

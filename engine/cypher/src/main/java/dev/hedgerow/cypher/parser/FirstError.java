@@ -6,6 +6,7 @@ import dev.hedgerow.cypher.ast.Position;
 import dev.hedgerow.kernel.SpellingSuggester;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.antlr.v4.runtime.BaseErrorListener;
 import org.antlr.v4.runtime.RecognitionException;
 import org.antlr.v4.runtime.Recognizer;
@@ -49,6 +50,12 @@ final class FirstError extends BaseErrorListener {
                     "ENDS",
                     "CONTAINS");
 
+    /** How SQL statements start. Consulted only for a query that is not valid Cypher. */
+    private static final Pattern SQL =
+            Pattern.compile(
+                    "(SELECT|UPDATE|DESCRIBE|ALTER TABLE|INSERT INTO|DELETE FROM|(CREATE|DROP) TABLE|SHOW TABLES)\\b.*",
+                    Pattern.DOTALL);
+
     private static final Set<Integer> OPENING =
             Set.of(Cypher25Lexer.LPAREN, Cypher25Lexer.LBRACKET, Cypher25Lexer.LCURLY);
     private static final Set<Integer> CLOSING =
@@ -85,6 +92,11 @@ final class FirstError extends BaseErrorListener {
         if (before != null && before.getText().equals("=") && text.equals("=")) {
             return "'==' is not an operator. Write '='.";
         }
+        String start =
+                tokens.get(0).getText() + " " + (tokens.size() > 1 ? tokens.get(1).getText() : "");
+        if (SQL.matcher(Keywords.upper(start)).matches()) {
+            return "The query must be Cypher, not SQL. Read with MATCH (n:Label) RETURN n, write with CREATE (:Label {id: 1}), and list the labels with CALL db.labels().";
+        }
         String open = unclosed(token, tokens);
         if (token.getType() == Token.EOF) {
             return "The query ends too early." + missing(open, token, tokens);
@@ -95,7 +107,11 @@ final class FirstError extends BaseErrorListener {
         }
         return SpellingSuggester.word(text, KEYWORDS)
                 .map(word -> "%s; did you mean %s?".formatted(unexpected, word))
-                .orElse(unexpected + ".");
+                .orElse(
+                        unexpected
+                                + (before == null
+                                        ? ". A query starts with a clause such as MATCH, CREATE, CALL or RETURN."
+                                        : "."));
     }
 
     private static String missing(String open, Token end, TokenStream tokens) {

@@ -587,7 +587,7 @@ public final class Authorizer {
                     graph.entry().name(),
                     HedgerowException.of(
                             Failure.FORBIDDEN,
-                            "The branch %s of %s is protected: %s on another branch, and open a review of it"
+                            "The branch %s of %s is protected, so you cannot %s there directly: open a review of another branch that has the changes"
                                     .formatted(name, graph.entry().name(), what),
                             Map.of(
                                     Reason.ACTOR.key(),

@@ -299,7 +299,22 @@ public record BranchRecord(
                 name.startsWith("co_")
                         ? "'%s' is not a valid commit id, and the graph has no such branch"
                                 .formatted(name)
-                        : "The graph has no branch '%s'".formatted(name));
+                        : "The graph has no branch '%s'%s".formatted(name, gitEquivalent(name)));
+    }
+
+    /** Git's notations are valid names here, so only a missing branch reveals them. */
+    private static String gitEquivalent(String name) {
+        if (name.equalsIgnoreCase("HEAD")) {
+            return ": a branch's name stands for its latest commit, so write main for HEAD, and main~1 for HEAD~1";
+        }
+        if (name.startsWith("origin/")) {
+            return ": there are no remote-tracking branches, so write "
+                    + name.substring("origin/".length());
+        }
+        return name.contains("..")
+                ? ": name one version, or compare two with 'hedgerow diff GRAPH %s'"
+                        .formatted(name.replaceFirst("\\.{2,}", " ").strip())
+                : "";
     }
 
     public static Optional<BranchRecord> find(Reader reader, GraphId graph, String name) {
