@@ -12,6 +12,9 @@ public enum Reason {
     WAKING("waking"),
     /** The request has not begun, so another server can take it. */
     NOT_BEGUN("notBegun"),
+    /** UNAVAILABLE: the message ends with a server's log, so its line breaks are meant. */
+    QUOTES_LOG("quotesLog"),
+
     /** UNAVAILABLE: the cell of which no member has taken the request. */
     UNREACHABLE("unreachable"),
     /** MOVED: the number of hops after which the request has not found its graph. */

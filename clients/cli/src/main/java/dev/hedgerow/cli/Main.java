@@ -29,9 +29,9 @@ public final class Main {
         Options options = new Options();
         Session session = new Session(options, terminal, world, environment);
         CommandLine line = CommandTree.forArguments(options, session, arguments);
-        Failures failures = new Failures(options, terminal);
-        line.setExecutionExceptionHandler(
-                (exception, _, _) -> failures.failed(session.explained(exception)));
+        Failures failures = new Failures(options, session);
+        line.setExecutionExceptionHandler((exception, command, _) ->
+                failures.failed(session.explained(exception), command.getCommandSpec()));
         line.setParameterExceptionHandler(failures::misused);
         if (arguments.isEmpty()) {
             line.usage(line.getOut());
@@ -43,7 +43,7 @@ public final class Main {
             terminal.check();
             return code;
         } catch (IOException e) {
-            return code == 0 ? failures.failed(e) : code;
+            return code == 0 ? failures.failed(e, line.getCommandSpec()) : code;
         }
     }
 }

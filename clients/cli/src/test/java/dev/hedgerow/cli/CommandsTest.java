@@ -74,7 +74,10 @@ class CommandsTest {
                 };
 
         assertThat(run("graph", "show", "g")).isEqualTo(expected);
-        assertThat(err()).isEqualTo("hedgerow: d\n");
+        boolean hasAdvice =
+                failure == Failure.GRAPH_NOT_FOUND || failure == Failure.BRANCH_NOT_FOUND;
+        assertThat(err())
+                .matches("hedgerow: d\n" + (hasAdvice ? ".*:\n  hedgerow \\w+ list.*\n" : ""));
         assertThat(out()).isEmpty();
     }
 
@@ -514,7 +517,7 @@ class CommandsTest {
         assertThat(run("schema", "plan", "g", schema.toString())).isZero();
         assertThat(run("schema", "apply", "g", schema.toString())).isZero();
         assertThat(run("schema", "apply", "g")).isEqualTo(2);
-        assertThat(err()).contains("Missing required parameter: 'FILE.pg'");
+        assertThat(err()).contains("Too few arguments", "and FILE.pg, got only");
     }
 
     @Test
@@ -630,7 +633,7 @@ class CommandsTest {
                             .toList();
         }
 
-        assertThat(run("help")).isZero();
+        assertThat(run("help", "--all")).isZero();
         assertThat(out()).contains(pages);
         assertThat(pages)
                 .hasSizeGreaterThanOrEqualTo(5)

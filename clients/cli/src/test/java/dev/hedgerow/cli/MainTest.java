@@ -76,7 +76,9 @@ class MainTest {
         assertThat(run("help")).isZero();
         assertThat(out())
                 .contains("  query ", "  merge ", "help --all")
+                .contains("  blame ", "  clone ", "  push ", "  check ", "  auth ")
                 .doesNotContain("  fleet ", "Servers:");
+        assertThat(out().lines()).hasSizeLessThanOrEqualTo(66);
     }
 
     @Test
@@ -208,6 +210,19 @@ class MainTest {
         assertThat(run("query", "g", "CREATE (:Airport)")).isEqualTo(5);
         assertThat(out()).isEmpty();
         assertThat(err()).isEqualTo("hedgerow: 1 row is not valid\n  row 1: no iata (add it)\n");
+    }
+
+    @Test
+    void onlyAnErrorThatQuotesALogHasSeveralLines() {
+        server.status(422);
+        String problem =
+                "{\"code\": \"cypher_invalid\", \"detail\": \"a\\nb\", \"context\": {CONTEXT}}";
+        for (String context : List.of("", "\"quotesLog\": true")) {
+            server.answers(problem.replace("CONTEXT", context));
+            assertThat(run("query", "g", "RETURN x")).isEqualTo(5);
+        }
+
+        assertThat(err()).isEqualTo("hedgerow: a\\nb\nhedgerow: a\n  b\n");
     }
 
     @Test

@@ -4,6 +4,7 @@ import dev.hedgerow.api.History;
 import dev.hedgerow.api.Import;
 import dev.hedgerow.api.Problem;
 import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.Reason;
 import dev.hedgerow.kernel.Violation;
 import java.util.Arrays;
 import java.util.List;
@@ -43,6 +44,23 @@ public final class ClientException extends RuntimeException {
         ClientException exception = local(failure, sentence);
         exception.initCause(cause);
         return exception;
+    }
+
+    /** A server that could not be used, in a message that ends with lines of its log. */
+    static ClientException withLog(String message) {
+        Failure failure = Failure.UNAVAILABLE;
+        return of(
+                0,
+                new Problem(
+                        Problem.typeOf(failure),
+                        failure.sentence(),
+                        0,
+                        message,
+                        failure.code(),
+                        Reason.QUOTES_LOG.with(true),
+                        List.of(),
+                        List.of(),
+                        List.of()));
     }
 
     /** The HTTP status, 0 when there was no answer. */

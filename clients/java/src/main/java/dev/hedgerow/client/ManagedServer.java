@@ -261,8 +261,7 @@ public final class ManagedServer implements AutoCloseable {
                     "The server for %s %s, and its disk is full: free some space"
                             .formatted(directory, how));
         }
-        return ClientException.local(
-                Failure.UNAVAILABLE,
+        return ClientException.withLog(
                 "The server for %s %s. See %s. %s".formatted(directory, how, output, cause()));
     }
 

@@ -5,6 +5,7 @@ import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Reason;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -160,7 +161,8 @@ public class ServerProcess implements AutoCloseable {
     private HedgerowException failure(String what) {
         return HedgerowException.of(
                 Failure.UNAVAILABLE,
-                "The server %s; %s ends with:\n%s".formatted(what, log, logTail()));
+                "The server %s; %s ends with:\n%s".formatted(what, log, logTail()),
+                Reason.QUOTES_LOG.with(true));
     }
 
     /** Kills the process with {@code kill -9} and waits until it has ended. */

@@ -61,6 +61,9 @@ public final class GraphCommands implements PlainCommand.Group {
             @Parameters(arity = "0..1", paramLabel = "FILE.pg") Optional<Path> schema,
             @Mixin PlacementOptions where)
             throws IOException {
+        if (schema.isEmpty() && name.endsWith(".pg")) {
+            InputFiles.requireNoFile(session, "graph create", name, List.of());
+        }
         var graphs = session.server().graphs();
 
         Optional<String> text =

@@ -11,7 +11,9 @@ import dev.hedgerow.cli.session.GraphAddress;
 import dev.hedgerow.cli.session.InputFiles;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.session.UsageErrors;
+import dev.hedgerow.kernel.ShellWords;
 import java.io.Console;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -48,6 +50,15 @@ public final class QueryCommands {
             throw UsageErrors.of(
                     "Unexpected argument '%s' after the query: put the whole query in quotes"
                             .formatted(name.get()));
+        }
+        if (source.matches("\\S+") && !source.equals("-") && new File(source).isFile()) {
+            throw UsageErrors.of(
+                    "The query must be Cypher, got the file %s. To run its query: %s < %s"
+                            .formatted(
+                                    source,
+                                    session.command(
+                                            "query " + ShellWords.quoted(address.address()) + " -"),
+                                    ShellWords.quoted(source)));
         }
         Query query =
                 options.cypher(

@@ -89,8 +89,7 @@ public final class RowCommands {
         if (load.nodes().isEmpty() && load.edges().isEmpty() && load.rows().isEmpty()) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "Nothing to load: specify JSONL files, or CSV files with --node and"
-                            + " --relationship");
+                    "Nothing to load: name the graph first, and then JSONL files, or CSV files with --node and --relationship");
         }
         for (Path file : load.rows()) {
             String name = file.toString().replaceFirst("\\.gz$", "");
@@ -244,15 +243,22 @@ public final class RowCommands {
     int diff(
             @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
             @Parameters(paramLabel = "FROM") String from,
-            @Parameters(paramLabel = "TO", defaultValue = GraphAddress.MAIN, arity = "0..1")
-                    String to,
+            @Parameters(paramLabel = "TO", arity = "0..1") Optional<String> to,
             @Option(
                             names = {"-n", "--limit"},
                             paramLabel = "N",
                             defaultValue = "100")
                     int limit) {
+        // Git's FROM..TO. A branch with two dots in its name needs an explicit TO.
+        boolean isRange = to.isEmpty() && from.matches(".*[^.]\\.\\.[^.].*");
+        String[] ends =
+                isRange
+                        ? from.split("\\.\\.", 2)
+                        : new String[] {from, to.orElse(GraphAddress.MAIN)};
         History.Diff diff =
-                session.server().graph(graphAddress.graph()).diff(from, to, Optional.of(limit));
+                session.server()
+                        .graph(graphAddress.graph())
+                        .diff(ends[0], ends[1], Optional.of(limit));
         return session.answer(
                 diff,
                 d -> {

@@ -2,6 +2,7 @@ package dev.hedgerow.cli.imports;
 
 import dev.hedgerow.api.Import;
 import dev.hedgerow.cli.session.GraphAddress;
+import dev.hedgerow.cli.session.InputFiles;
 import dev.hedgerow.cli.session.ScopeOptions;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.session.UsageErrors;
@@ -64,8 +65,12 @@ public final class ImportCommand {
             throws IOException {
         List<String> files = arguments == null ? List.of() : arguments;
         List<TypedFile> typed = fileOptions.typedFiles();
+        if (new File(graphAddress.graph()).isFile() && !exists(graphAddress)) {
+            InputFiles.requireNoFile(session, "import", graphAddress.graph(), files);
+        }
         if (files.isEmpty() && typed.isEmpty()) {
-            throw UsageErrors.of("Nothing to import: specify files or a database URL");
+            throw UsageErrors.of(
+                    "Nothing to import: name the graph first, and then files or a database URL");
         }
         database.requireFor(files.isEmpty() ? typed.getFirst().file() : files.getFirst());
         boolean hasOptions = repeated.isPresent() || mark != null || nulls != null;

@@ -5,6 +5,7 @@ import dev.hedgerow.cli.terminal.Terminal;
 import dev.hedgerow.client.ClientException;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Reason;
 import dev.hedgerow.kernel.SpellingSuggester;
 import dev.hedgerow.kernel.Violation;
 import java.io.IOException;
@@ -12,34 +13,47 @@ import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine;
+import picocli.CommandLine.MissingParameterException;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** Prints an error as one sentence with its problems, and chooses the exit code. */
+/**
+ * Prints an error as one sentence with its problems and any {@link Advice}, and chooses the exit
+ * code.
+ */
 public final class Failures {
     private static final int PLACES = 20;
     private static final int SUGGESTIONS = 3;
+    private static final int EXAMPLES = 3;
 
     /** The exit code that a shell reports for a program ended by SIGPIPE. */
     private static final int OUTPUT_CLOSED = 128 + 13;
 
     private final Options options;
+    private final Session session;
     private final Terminal terminal;
 
-    public Failures(Options options, Terminal terminal) {
+    public Failures(Options options, Session session) {
         this.options = options;
-        this.terminal = terminal;
+        this.session = session;
+        this.terminal = session.terminal();
     }
 
     /** Reports a command that failed. */
-    public int failed(Exception exception) {
+    public int failed(Exception exception, CommandSpec command) {
         if (exception instanceof OutputClosed) {
             return OUTPUT_CLOSED;
         }
@@ -55,6 +69,7 @@ public final class Failures {
             terminal.err().lines(JsonOutput.MAPPER.writeValueAsString(json));
         } else {
             print(failureReport);
+            advise(failureReport, command);
         }
         if (options.verbose) {
             exception.printStackTrace(
@@ -71,7 +86,6 @@ public final class Failures {
     /** Reports invalid arguments. */
     public int misused(ParameterException exception, String[] arguments) {
         CommandLine command = exception.getCommandLine();
-        PrintStream err = terminal.err();
         boolean noVerb =
                 !command.getSubcommands().isEmpty()
                         && String.valueOf(exception.getMessage())
@@ -80,17 +94,21 @@ public final class Failures {
             command.usage(command.getErr());
             return Failure.Kind.WRONG_USE.exitCode();
         }
-        Optional<String> misspelt = misspelt(command, arguments);
-        if (misspelt.isPresent()) {
-            command = root(command);
+        CommandLine root = root(command);
+        List<String> words = operands(root, arguments);
+        // Picocli continues after an unknown command: 'hlep load' lacks the arguments of 'load'.
+        if (!words.isEmpty() && !root.getSubcommands().containsKey(words.getFirst())) {
+            unknown(root, words.getFirst(), words);
+        } else if (exception instanceof UnmatchedArgumentException unmatched) {
+            int depth = command.getCommandSpec().qualifiedName().split(" ", -1).length - 1;
+            unknown(
+                    command,
+                    unmatched.getUnmatched().getFirst(),
+                    words.stream().skip(depth).toList());
+        } else {
+            terminal.err().println("hedgerow: " + sentence(exception));
+            usage(command.getCommandSpec());
         }
-        err.println(
-                "hedgerow: "
-                        + (misspelt.isPresent()
-                                ? unknown(command, misspelt.get())
-                                : sentence(exception)));
-        String name = command.getCommandSpec().qualifiedName();
-        err.println("See '" + name + " --help'.");
         return Failure.Kind.WRONG_USE.exitCode();
     }
 
@@ -102,26 +120,37 @@ public final class Failures {
         return root;
     }
 
-    /**
-     * The first word, if it is not a command. Picocli continues after it: in {@code hlep load} it
-     * reports the missing arguments of {@code load}.
-     */
-    private static Optional<String> misspelt(CommandLine command, String[] arguments) {
-        CommandLine root = root(command);
+    /** The arguments without options, and without the values of global options. */
+    private static List<String> operands(CommandLine root, String[] arguments) {
+        var words = new ArrayList<String>();
         for (int i = 0; i < arguments.length; i++) {
-            String word = arguments[i];
-            if (!word.startsWith("-")) {
-                return Optional.of(word).filter(it -> !root.getSubcommands().containsKey(it));
+            if (!arguments[i].startsWith("-")) {
+                words.add(arguments[i]);
+                continue;
             }
-            OptionSpec option = root.getCommandSpec().findOption(word);
+            OptionSpec option = root.getCommandSpec().findOption(arguments[i]);
             i += option != null && option.arity().max() > 0 ? 1 : 0;
         }
-        return Optional.empty();
+        return words;
     }
 
     private static String sentence(ParameterException exception) {
-        if (exception instanceof UnmatchedArgumentException unmatched) {
-            return unmatched(unmatched);
+        if (exception instanceof MissingParameterException missing
+                && missing.getMissing().stream().allMatch(ArgSpec::isPositional)) {
+            // Picocli blames the last argument, but people more often leave out the first.
+            List<PositionalParamSpec> all =
+                    exception.getCommandLine().getCommandSpec().positionalParameters();
+            List<String> given =
+                    all.stream().flatMap(each -> each.originalStringValues().stream()).toList();
+            return "Too few arguments: expected %s, got %s"
+                    .formatted(
+                            all.stream()
+                                    .filter(ArgSpec::required)
+                                    .map(ArgSpec::paramLabel)
+                                    .collect(Collectors.joining(" and ")),
+                            given.isEmpty()
+                                    ? "none"
+                                    : "only '" + String.join("' and '", given) + "'");
         }
         Throwable cause = exception.getCause();
         return cause instanceof IllegalArgumentException && cause.getMessage() != null
@@ -129,35 +158,82 @@ public final class Failures {
                 : String.valueOf(exception.getMessage());
     }
 
-    /** Reports a word that is neither a command nor an option here, with the most similar one. */
-    private static String unmatched(UnmatchedArgumentException exception) {
-        return unknown(exception.getCommandLine(), exception.getUnmatched().getFirst());
+    /**
+     * Reports a word that is neither a command nor an option here, with advice or a similar word.
+     *
+     * @param operands those after the command
+     */
+    private void unknown(CommandLine command, String word, List<String> operands) {
+        CommandSpec spec = command.getCommandSpec();
+        boolean option = word.startsWith("-");
+        Optional<Advice> advice =
+                Advice.find(spec, word.split("[= ]", 2)[0].toLowerCase(Locale.ROOT));
+        // A known habit is a verb, whereas the word in 'branch NAME' is the name.
+        var names = new ArrayList<>(operands);
+        advice.ifPresent(_ -> names.remove(word));
+        Optional<String> meant = advice.isPresent() ? Optional.empty() : similar(command, word);
+        if (advice.isEmpty() && meant.isEmpty() && !option) {
+            advice = Advice.find(spec, "*");
+        }
+        terminal.err()
+                .println(
+                        !option && spec.subcommands().isEmpty()
+                                ? "hedgerow: Unexpected argument '%s'".formatted(word)
+                                : "hedgerow: '%s' is not %s of '%s'%s"
+                                        .formatted(
+                                                word,
+                                                option ? "an option" : "a command",
+                                                spec.qualifiedName(),
+                                                meant.map(": did you mean '%s'?"::formatted)
+                                                        .orElse("")));
+        // Among several operands, any could be the name that the advice needs.
+        Optional<String> name = names.stream().findFirst().filter(_ -> names.size() == 1);
+        advice.ifPresent(found -> found.text(session, _ -> name).forEach(terminal.err()::println));
+        if (advice.filter(Advice::hasCommand).isEmpty()) {
+            usage(spec);
+        }
     }
 
-    private static String unknown(CommandLine command, String word) {
-        boolean option = word.startsWith("-");
+    private static Optional<String> similar(CommandLine command, String word) {
+        // Every option of one letter is similar to every other.
         List<String> known =
-                option
+                word.startsWith("-")
                         ? command.getCommandSpec().options().stream()
-                                .flatMap(each -> Stream.of(each.names()))
+                                .map(OptionSpec::longestName)
                                 .toList()
                         : command.getSubcommands().keySet().stream().sorted().toList();
-        if (!option && known.isEmpty()) {
-            return "Unexpected argument '%s'".formatted(word);
+        return nested(command, word)
+                .limit(SUGGESTIONS)
+                .reduce("%s' or '%s"::formatted)
+                .or(() -> SpellingSuggester.word(word, known));
+    }
+
+    /** Prints the synopsis of a command with its first examples. */
+    private void usage(CommandSpec command) {
+        if (command.parent() != null) {
+            terminal.err().println("Usage: " + HelpLayout.synopsis(command));
+            HelpText.examples(command).limit(EXAMPLES).forEach(terminal.err()::println);
         }
-        String meant =
-                nested(command, word)
-                        .limit(SUGGESTIONS)
-                        .reduce("%s' or '%s"::formatted)
-                        .or(() -> SpellingSuggester.word(word, known))
-                        .map(": did you mean '%s'?"::formatted)
-                        .orElse("");
-        return "'%s' is not %s of '%s'%s"
-                .formatted(
-                        word,
-                        option ? "an option" : "a command",
-                        command.getCommandSpec().qualifiedName(),
-                        meant);
+        terminal.err().println("See '" + command.qualifiedName() + " --help'.");
+    }
+
+    private void advise(FailureReport report, CommandSpec command) {
+        Stream.concat(report.context().keySet().stream(), Stream.of(report.code()))
+                .flatMap(trigger -> Advice.find(command, "!" + trigger).stream())
+                .limit(1)
+                .flatMap(advice -> advice.text(session, label -> argument(command, label)).stream())
+                .forEach(terminal.err()::println);
+    }
+
+    private static Optional<String> argument(CommandSpec command, String label) {
+        return command.args().stream()
+                .filter(each -> HelpText.name(each).split("[\\[@]", 2)[0].equals(label))
+                .findFirst()
+                .flatMap(each ->
+                        each.originalStringValues().stream()
+                                .findFirst()
+                                .or(() -> Optional.ofNullable(each.defaultValue())))
+                .map(value -> label.equals("GRAPH") ? value.split("@", 2)[0] : value);
     }
 
     /** The paths of the subcommands with this name, at any depth below a command. */
@@ -172,7 +248,12 @@ public final class Failures {
 
     private void print(FailureReport failureReport) {
         PrintStream err = terminal.err();
-        err.println("hedgerow: " + failureReport.headline());
+        // Any other line break comes from a quoted value, and could forge a line of output.
+        boolean quotesLog = failureReport.context().containsKey(Reason.QUOTES_LOG.key());
+        String[] lines = failureReport.headline().split("\\R", quotesLog ? 0 : 1);
+        for (int i = 0; i < lines.length; i++) {
+            err.println((i == 0 ? "hedgerow: " : "  ") + lines[i]);
+        }
         List<Violation> violations = failureReport.places();
         int shown = options.verbose ? violations.size() : Math.min(PLACES, violations.size());
         for (Violation violation : violations.subList(0, shown)) {

@@ -29,14 +29,16 @@ public final class HelpLayout {
                     new Section("Queries", "query shell search", "stored-query running-query"),
                     new Section(
                             "Versions",
-                            "branch diff merge review log revert tag",
-                            "cherry-pick check rule release history blame"),
+                            "branch diff merge review check log blame revert tag",
+                            "cherry-pick rule release history"),
                     new Section("Automation", "", "schedule webhook"),
-                    new Section("Agents and access", "mcp memory console token", "auth audit"),
+                    new Section("Agents and access", "mcp memory console token auth", "audit"),
                     new Section("DynamoDB API", "", "table"),
                     new Section("Servers", "", "doctor config operation cluster tenant"),
                     new Section(
-                            "Previews (may change in any release)", List.of(), Previews.COMMANDS));
+                            "Previews (may change in any release)",
+                            Previews.EVERYDAY,
+                            Previews.OTHERS));
 
     /** The column at which descriptions of arguments and options start. */
     private static final int DESCRIPTION_COLUMN = 28;
@@ -50,12 +52,8 @@ public final class HelpLayout {
 
             Address a graph as GRAPH, GRAPH@BRANCH, GRAPH@COMMIT or GRAPH@TIME. '.' is the current graph,
             which 'hedgerow use' or HEDGEROW_GRAPH sets.
-            All commands are stable unless marked as previews: %s.
-
-            'hedgerow help --all' lists all commands, and 'hedgerow help COMMAND' explains one.
-            'hedgerow help PAGE' prints a page of the documentation:
-            """
-                    .formatted(String.join(", ", Previews.COMMANDS));
+            'hedgerow help COMMAND' explains a command. 'hedgerow help --all' lists all commands and guides.
+            """;
 
     /**
      * A heading of the overview with its commands.
@@ -109,7 +107,7 @@ public final class HelpLayout {
         root.getHelpSectionMap()
                 .put(
                         UsageMessageSpec.SECTION_KEY_COMMAND_LIST,
-                        help -> overview(help, Section::commands));
+                        help -> overview(help, Section::commands) + pages());
     }
 
     private static void installBelowRoot(CommandLine command) {
@@ -119,7 +117,8 @@ public final class HelpLayout {
     }
 
     private static String page(CommandSpec command) {
-        var text = new StringBuilder("Usage: " + synopsis(command) + summary(command) + "\n");
+        var text =
+                new StringBuilder("Usage: " + synopsis(command) + "\n" + summary(command) + "\n");
         int width = command.usageMessage().width();
         for (ArgSpec argument : arguments(command)) {
             String label = label(argument);
@@ -192,7 +191,7 @@ public final class HelpLayout {
                 .toList();
     }
 
-    private static String synopsis(CommandSpec command) {
+    static String synopsis(CommandSpec command) {
         var words = new ArrayList<>(List.of(command.qualifiedName()));
         command.positionalParameters().forEach(parameter -> words.add(label(parameter)));
         List<OptionSpec> options = ownOptions(command);
@@ -205,7 +204,7 @@ public final class HelpLayout {
         if (!command.subcommands().isEmpty()) {
             words.add("COMMAND");
         }
-        return String.join(" ", words) + System.lineSeparator();
+        return String.join(" ", words);
     }
 
     private static String overview(Help help, Function<Section, List<String>> listed) {
@@ -222,8 +221,11 @@ public final class HelpLayout {
                 text.append("  %-14s %s%n".formatted(name, summary));
             }
         }
-        text.append(FIRST_STEPS);
-        String pages = String.join(" ", HelpPages.names());
-        return text.append(pages.replaceAll("(.{1,90})( |$)", "  $1\n")).toString();
+        return text + FIRST_STEPS;
+    }
+
+    private static String pages() {
+        return "\n'hedgerow help PAGE' prints a page of the documentation:\n"
+                + String.join(" ", HelpPages.names()).replaceAll("(.{1,90})( |$)", "  $1\n");
     }
 }

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -35,6 +36,14 @@ public record HelpText(String summary, Map<String, String> descriptions, String 
             }
         }
         return "";
+    }
+
+    /** The indented example lines of a command, which are in the entry of its top-level command. */
+    static Stream<String> examples(CommandSpec command) {
+        return Objects.requireNonNull(BY_COMMAND.get(path(command).split(" ", 2)[0]))
+                .notes()
+                .lines()
+                .filter(line -> (line + " ").startsWith("  " + command.qualifiedName() + " "));
     }
 
     /** The words after {@code hedgerow}. */

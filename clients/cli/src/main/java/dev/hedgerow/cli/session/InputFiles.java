@@ -1,10 +1,14 @@
 package dev.hedgerow.cli.session;
 
+import dev.hedgerow.kernel.ShellWords;
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Reads the input files of commands. */
 public final class InputFiles {
@@ -19,6 +23,33 @@ public final class InputFiles {
             return Files.readString(file);
         } catch (CharacterCodingException e) {
             throw UsageErrors.of("%s is not valid UTF-8: convert it".formatted(file));
+        }
+    }
+
+    /**
+     * Rejects a file as the name of a new graph. Names can contain dots, so the server would accept
+     * it.
+     *
+     * @param command the words before the name
+     * @param rest the arguments after it
+     */
+    public static void requireNoFile(
+            Session session, String command, String name, List<String> rest) {
+        var file = new File(name);
+        int dot = file.getName().indexOf('.');
+        if (dot > 0 && file.isFile()) {
+            var words = new ArrayList<>(List.of(name));
+            words.addAll(rest);
+            // The name may have been given last, as the destination of cp is.
+            boolean isSwapped =
+                    words.getLast().matches("[\\w-]+") && !new File(words.getLast()).exists();
+            words.addFirst(isSwapped ? words.removeLast() : file.getName().substring(0, dot));
+            words.replaceAll(ShellWords::quoted);
+            throw UsageErrors.of(
+                    "The first argument must be a name for the graph, got the file %s. For example: %s"
+                            .formatted(
+                                    name,
+                                    session.command(command + " " + String.join(" ", words))));
         }
     }
 

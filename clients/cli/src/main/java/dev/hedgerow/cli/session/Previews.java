@@ -7,9 +7,10 @@ import picocli.CommandLine.Model.CommandSpec;
 
 /** The parts of the command line that may change in any release. Everything else is stable. */
 public final class Previews {
-    /** Top-level commands, including their subcommands. */
-    static final List<String> COMMANDS =
-            List.of("clone", "pull", "push", "publish", "publication", "source", "fleet");
+    /** Top-level commands, including their subcommands, that the short help lists. */
+    static final List<String> EVERYDAY = List.of("clone", "push");
+
+    static final List<String> OTHERS = List.of("pull", "publish", "publication", "source", "fleet");
 
     /** What belongs to fleets or {@code .gq} within stable commands. */
     private static final Set<String> PARTS =
@@ -30,7 +31,8 @@ public final class Previews {
 
     public static boolean contains(CommandSpec command) {
         String path = HelpText.path(command);
-        return COMMANDS.contains(path.split(" ", 2)[0]) || PARTS.contains(path);
+        String top = path.split(" ", 2)[0];
+        return EVERYDAY.contains(top) || OTHERS.contains(top) || PARTS.contains(path);
     }
 
     /** Whether an argument or option of a stable command is a preview. */

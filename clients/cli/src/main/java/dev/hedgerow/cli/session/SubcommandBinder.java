@@ -92,7 +92,7 @@ public final class SubcommandBinder {
             case GraphAddress address
                     when address.at().isPresent() && argument.paramLabel().equals("GRAPH") ->
                     throw UsageErrors.of(
-                            "This command does not accept '@%s' after the graph name; see its --help for how to specify a branch"
+                            "The graph must be given without '@%s' here: this command takes any branch as a separate argument or option; see its --help"
                                     .formatted(address.branch()));
             case String number when argument.paramLabel().equals("REVIEW") ->
                     number.replaceFirst("^#", "");

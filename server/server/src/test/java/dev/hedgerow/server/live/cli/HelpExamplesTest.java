@@ -31,8 +31,8 @@ import org.junit.jupiter.api.io.TempDir;
 final class HelpExamplesTest {
     private static final Pattern WORD = Pattern.compile("'([^']*)'|\\S+");
 
-    /** These start a server themselves, which the acceptance tests cover. */
-    private static final List<String> SERVERS = List.of("demo", "up");
+    /** These start a server themselves or need a second one, which other tests cover. */
+    private static final List<String> SERVERS = List.of("demo", "up", "clone", "push");
 
     private static final Map<String, String> FILES =
             Map.of(

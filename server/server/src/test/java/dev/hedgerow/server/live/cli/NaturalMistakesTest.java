@@ -1,0 +1,143 @@
+package dev.hedgerow.server.live.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
+
+import dev.hedgerow.cli.Main;
+import dev.hedgerow.cli.terminal.Terminal;
+import dev.hedgerow.harness.SystemTier;
+import dev.hedgerow.server.live.LiveServer;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Makes the mistakes of a new user, and pastes the commands that the errors suggest. */
+@Timeout(120)
+@SystemTier
+final class NaturalMistakesTest {
+    private static final Pattern WORD = Pattern.compile("'([^']*)'|\\S+");
+
+    /**
+     * Each mistake with parts of its error. A part after {@code $} ends a line, and is then run.
+     */
+    private static final String MISTAKES =
+            """
+            query 'MATCH (n) RETURN n' => expected GRAPH[@VIEW] and CYPHER|FILE.gq, got only 'MATCH (n) RETURN n' => hedgerow query shop '
+            query 'RETURN 1' rail => Name the graph first => $ graph list
+            query rail MATCH n RETURN n => Put the whole query in quotes
+            query rail DIR/stations.csv => hedgerow query rail - <
+            query rail --branch=dev 'RETURN 1' => GRAPH@BRANCH
+            query -d rail 'RETURN 1' => the first argument, not options
+            query Rail 'RETURN 1' => did you mean `rail`?
+            query rail/dev 'RETURN 1' => GRAPH@BRANCH
+            query rail 'select * from Station' => Cypher, not SQL
+            query rail 'INSERT INTO Station VALUES (1)' => Cypher, not SQL
+            query rail 'SHOW TABLES' => CALL db.labels()
+            query rail :schema => A query starts with a clause
+            'MATCH (n) RETURN n' => $ query . 'MATCH (n) RETURN n LIMIT 5'
+            import DIR/stations.csv => got the file => $ import stations 'DIR/stations.csv' --yes
+            import DIR/lines.csv DIR/stations.csv --yes => $ import lines 'DIR/lines.csv' 'DIR/stations.csv' --yes
+            import DIR/lines.csv trains => $ import trains 'DIR/lines.csv' --yes
+            graph create DIR/towns.pg => $ graph create towns 'DIR/towns.pg'
+            load DIR/stations.csv => name the graph first
+            blame rail station 1 => did you mean `Station`?
+            clone http://localhost:1/rail work => hedgerow clone http://localhost:1/rail --open work
+            merge rail dev --token WRITER => cannot merge there directly => $ review open rail dev --into main
+            merge dev => expected GRAPH and FROM, got only 'dev'
+            merge rail dev main => --into
+            merge rail origin/dev => so write dev => $ branch list rail
+            checkout -b fix => $ branch create . fix => $ use .@fix
+            checkout -b fix main => use .@BRANCH
+            switch dev => $ use .@dev => 'hedgerow use GRAPH'
+            commit -m first => no staging area => $ log .
+            add . => no staging area
+            stash => $ branch create . draft
+            rebase main => merge . main --into BRANCH
+            reset --hard HEAD~1 => $ revert .@main --to main~1 --dry-run
+            show HEAD => $ diff . main~1 main => $ graph show . => $ schema show .
+            init notes => $ graph create notes
+            graph drop notes => $ graph delete notes --yes
+            status rail => $ graph show rail
+            log rail dev => Usage: hedgerow log GRAPH[@VIEW] => hedgerow log shop@cleanup
+            log rail@main..dev => 'hedgerow diff GRAPH main dev'
+            diff rail HEAD~1 => main~1 for HEAD~1
+            diff rail main^ => write ~1 instead of ^
+            branch trial => $ branch create . trial => $ branch list .
+            branch -D trial => $ branch delete . trial --yes
+            branch craete => did you mean 'create'?
+            tag v1 => $ tag create . v1 => $ tag list .
+            schema rail => $ schema show rail
+            review create rail dev => hedgerow review open shop
+            graphs => $ graph list
+            version => $ --version
+            """;
+
+    @TempDir private Path folder;
+
+    @Test
+    void errorsSayWhatToDo() throws IOException {
+        Files.writeString(folder.resolve("stations.csv"), "id,name\n1,Bern\n2,Basel\n");
+        Files.writeString(folder.resolve("lines.csv"), "code,title\nIC,Intercity\n");
+        Files.writeString(folder.resolve("towns.pg"), "node Town { id: String @key }\n");
+        try (var server = new LiveServer(folder.resolve("server"))) {
+            run(server, "import rail DIR/stations.csv --yes", true);
+            run(server, "branch create rail dev", true);
+            run(server, "query rail@dev 'CREATE (:Station {id: 3, name: \"Thun\"})'", true);
+            run(server, "branch protect rail main", true);
+            String token = run(server, "token create writer --right write -o json", true);
+            String table =
+                    MISTAKES.replace(
+                            "WRITER", LiveServer.JSON.readTree(token).path("token").asString());
+
+            assertAll(
+                    table.lines().map(row -> () -> check(server, List.of(row.split(" => ", -1)))));
+            assertThat(run(server, "diff rail main..dev", true)).contains("1 Station inserted");
+        } finally {
+            for (String schema : List.of("rail.pg", "stations.pg", "lines.pg", "trains.pg")) {
+                Files.deleteIfExists(Path.of(schema));
+            }
+        }
+    }
+
+    private void check(LiveServer server, List<String> row) {
+        String error = run(server, row.getFirst(), false);
+        for (String part : row.subList(1, row.size())) {
+            // Without a terminal, --yes answers the confirmation.
+            String expected = part.replaceFirst("^\\$ (.*?)( --yes)?$", " hedgerow $1\n");
+            assertThat(error).as(row.getFirst()).contains(expected);
+            if (part.startsWith("$ ")) {
+                run(server, part.substring(2), true);
+            }
+        }
+    }
+
+    private String run(LiveServer server, String line, boolean succeeds) {
+        List<String> words =
+                WORD.matcher(line)
+                        .results()
+                        .map(each -> each.group(each.group(1) == null ? 0 : 1))
+                        .map(word -> word.replace("DIR", folder.toString()))
+                        .toList();
+        var out = new ByteArrayOutputStream();
+        var variables =
+                Map.of(
+                        "HEDGEROW_URL", server.url("").toString(),
+                        "HEDGEROW_TOKEN", server.token(),
+                        "HEDGEROW_GRAPH", "rail",
+                        "HOME", folder.toString());
+        var terminal = Terminal.plain(out, new PrintStream(out, true, UTF_8));
+        int code = Main.run(words, terminal, server.environment(), variables);
+        String printed = out.toString(UTF_8).replace(folder.toString(), "DIR");
+        assertThat(code == 0).as("%s%n%s", line, printed).isEqualTo(succeeds);
+        return printed;
+    }
+}
