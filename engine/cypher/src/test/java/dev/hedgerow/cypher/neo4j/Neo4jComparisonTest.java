@@ -90,10 +90,10 @@ final class Neo4jComparisonTest {
     /**
      * Sorts the rows of the first reading clauses, which changes no answer. But it keeps Neo4j from
      * two faulty optimizations: a missing eager operator, and the pruning of a quantified path with
-     * a predicate. It also {@linkplain #isolateCalls isolates calls}.
+     * a predicate. It also {@linkplain #isolateSubqueries isolates subqueries}.
      */
     private static String withBarrier(String original) {
-        String statement = isolateCalls(original);
+        String statement = isolateSubqueries(original);
         Matcher next =
                 Pattern.compile("[{}]| (WITH|RETURN|(DETACH )?DELETE|SET|REMOVE|CREATE|MERGE) ")
                         .matcher(statement);
@@ -110,13 +110,13 @@ final class Neo4jComparisonTest {
     }
 
     /**
-     * Neo4j can lose the row of a {@code CALL} that begins a subquery expression and matches
-     * nothing, so that even {@code COUNT {…} >= 0} fails. It keeps the row behind {@code SKIP 0} in
-     * a list comprehension, neither of which changes an answer.
+     * Neo4j can lose the row of a subquery expression in which a {@code CALL} or an {@code OPTIONAL
+     * MATCH} matches nothing, so that even {@code COUNT {…} >= 0} fails. It keeps the row behind
+     * {@code SKIP 0} in a list comprehension, neither of which changes an answer.
      */
-    private static String isolateCalls(String statement) {
+    private static String isolateSubqueries(String statement) {
         Matcher start =
-                Pattern.compile("(COUNT|COLLECT|EXISTS) \\{ (?=(OPTIONAL )?CALL )")
+                Pattern.compile("(COUNT|COLLECT|EXISTS) \\{ (?=(OPTIONAL|CALL|WITH) )")
                         .matcher(statement);
         if (!start.find()) {
             return statement;
@@ -130,7 +130,7 @@ final class Neo4jComparisonTest {
                         default -> 0;
                     };
         }
-        return isolateCalls(
+        return isolateSubqueries(
                 "%shead([once%d IN [0] | %sSKIP 0 %s])%s"
                         .formatted(
                                 statement.substring(0, start.start()),
@@ -150,7 +150,11 @@ final class Neo4jComparisonTest {
                         "CREATE (a:A {id: 0}), (b:A {id: 1}), (c:A {id: 2}), (a)-[:S {id: 0}]->(b), (c)-[:S {id: 1}]->(b)",
                         "MATCH (v {id: 0}) OPTIONAL MATCH (w)-[:S]->() WHERE COUNT { CALL (*) { MATCH (v) WHERE w.id > 0 RETURN count(*) AS c } MATCH (x) } >= 0 RETURN DISTINCT w.id",
                         "CREATE (n0:A {id: 0, a: 0}), (n1:B {id: 1, a: 1}), (n2:B {id: 2, a: 1}), (n3:A {id: 3, a: 1}), (n3)-[:S {id: 0, a: null}]->(n1), (n2)-[:R {id: 1, a: 2}]->(n3), (n3)-[:S {id: 2, a: 2}]->(n0)",
-                        "MATCH p0 = SHORTEST 2  (v1)<-[:!N]-*()-[:R|S]-(v2) WITH v1, v2, length(p0) AS v3 RETURN v3, v1.id, v2.id, coll.min(COLLECT { OPTIONAL CALL (*) { MATCH ACYCLIC (v1) WHERE v1.id = v3 RETURN v3 AS v5 } MATCH REPEATABLE ELEMENTS (v2) RETURN v2.a AS v4 }) AS last")
+                        "MATCH p0 = SHORTEST 2  (v1)<-[:!N]-*()-[:R|S]-(v2) WITH v1, v2, length(p0) AS v3 RETURN v3, v1.id, v2.id, coll.min(COLLECT { OPTIONAL CALL (*) { MATCH ACYCLIC (v1) WHERE v1.id = v3 RETURN v3 AS v5 } MATCH REPEATABLE ELEMENTS (v2) RETURN v2.a AS v4 }) AS last",
+                        "CREATE (n0:B {id: 0, a: null}), (n1:B {id: 1, a: 1}), (n2:A {id: 2, a: 2}), (n1)-[:S {id: 0, a: 2}]->(n1), (n2)-[:S {id: 1, a: 0}]->(n1), (n2)-[:S {id: 2, a: 2}]->(n1)",
+                        "MATCH (v0) OPTIONAL MATCH ACYCLIC ()-[v1:R|S]->(v0) WHERE COUNT { OPTIONAL MATCH REPEATABLE ELEMENTS (v0)-[:S]-(v0) MATCH () WHERE 1 IN [0, 1, null] MATCH ACYCLIC ()-[v2:R]->(v0)-[:S]->() } <> v1.a WITH DISTINCT v0, CASE WHEN (0 <> v0.a AND v0.id >= v0.a) THEN v1.id ELSE v1.a END AS v3 RETURN v3, v0.id, sum(v0.a) AS last",
+                        "CREATE (n0:A {id: 0, a: 0}), (n1:B {id: 1, a: 2}), (n2:A {id: 2, a: null}), (n3:B {id: 3, a: 1}), (n4:B {id: 4, a: null}), (n1)-[:R {id: 0, a: 2}]->(n4), (n1)-[:S {id: 1, a: 0}]->(n0), (n2)-[:R {id: 2, a: null}]->(n2), (n3)-[:R {id: 3, a: 1}]->(n2)",
+                        "MATCH (v0) OPTIONAL MATCH (v0)<-[:!N]-(v1) WHERE NOT EXISTS { WITH DISTINCT v1, size(collect(v1.id)) + 2 AS v2 CALL () { MATCH (v4)-[v5:R]->(v4) WHERE v5.a <= v4.id RETURN count(*) AS v3 } MATCH ()-[:S]->{0,2}(v1) } RETURN v0.id, v1.id, sum(v1.a) AS last")
                 .forEach((graph, statement) -> {
                     var own = new OwnDatabase();
                     own.load(graph);
