@@ -52,7 +52,7 @@ final class SingleServerDemoTest {
                         "robin",
                         "agent/more-cities  main",
                         "hedgerow demo --fleet",
-                        "The server was stopped");
+                        "The demo has stopped");
         assertThat(processes(temporary)).isEmpty();
         assertThat(temporary).isEmptyDirectory();
     }
@@ -78,7 +78,7 @@ final class SingleServerDemoTest {
                 .containsSubsequence(
                         "warning: behind the source",
                         "is held by nightly",
-                        "saw [3000, 3376]; 0 failed");
+                        "counted 3000 or 3376; 0 failed");
     }
 
     @Test
@@ -86,8 +86,9 @@ final class SingleServerDemoTest {
     void schemaChangeStaysInFlightAndResumesAfterACrash() {
         assertThat(play("--migration"))
                 .containsSubsequence(
-                        "expire-branches has succeeded",
-                        "in flight: apply-schema is running",
+                        "expire-branches  succeeded",
+                        "--in-flight",
+                        "apply-schema  running",
                         "killed after",
                         "resumed by itself",
                         "1000000  1000000000");

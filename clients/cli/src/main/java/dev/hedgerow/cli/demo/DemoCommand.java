@@ -119,7 +119,7 @@ public final class DemoCommand {
             DurableFiles.delete(folder);
         }
         demoOutput.line(
-                "The server was stopped. In a terminal, 'hedgerow demo' ends at its console.");
+                "The demo has stopped its servers. In a terminal, 'hedgerow demo' ends at its console.");
     }
 
     private Path folder() throws IOException {

@@ -110,19 +110,11 @@ final class DemoOutput {
         line("More demos:");
         table(
                 Table.of("COMMAND", "SHOWS")
-                        .row("hedgerow demo", "an agent's changes are checked, reviewed and kept")
-                        .row("hedgerow demo --agent", "two agents share a reviewed memory")
-                        .row(
-                                "hedgerow demo --source",
-                                "a stale graph is rebuilt and swapped under its readers")
-                        .row(
-                                "hedgerow demo --migration",
-                                "a schema change stays in flight, and survives kill -9")
-                        .row(
-                                "hedgerow demo --servers 3",
-                                "a leader that is cut off serves no stale read")
-                        .row(
-                                "hedgerow demo --fleet",
-                                "graphs are allocated, moved, and found after a lost instance"));
+                        .row("hedgerow demo", "the review of an agent's changes")
+                        .row("hedgerow demo --agent", "a memory of two agents")
+                        .row("hedgerow demo --source", "a blue-green swap")
+                        .row("hedgerow demo --migration", "operations, and a crash in one")
+                        .row("hedgerow demo --servers 3", "lease reads and failover")
+                        .row("hedgerow demo --fleet", "allocation, moves and volumes"));
     }
 }

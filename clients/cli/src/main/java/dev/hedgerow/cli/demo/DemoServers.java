@@ -22,8 +22,10 @@ interface DemoServers {
 
     static void printSummary(
             DemoOutput out, Path folder, String command, List<ServerProcess> servers) {
-        out.line("The servers keep running; their data is in %s.".formatted(folder));
-        out.line("Try:   hedgerow " + command);
+        out.line(
+                "The servers run until you close this terminal; their data is in %s."
+                        .formatted(folder));
+        out.line("Try:   hedgerow %s --url %s".formatted(command, servers.getFirst().url()));
         out.line(
                 "Stop:  kill "
                         + servers.stream()

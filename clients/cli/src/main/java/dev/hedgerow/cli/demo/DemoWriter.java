@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** Writes growing numbers to a branch of the flights while something disturbs their servers. */
 final class DemoWriter {
-    private static final String BRANCH = "writes";
+    static final String BRANCH = "writes";
     private final DemoOutput out;
     private final GraphClient graph;
     private final Environment environment;

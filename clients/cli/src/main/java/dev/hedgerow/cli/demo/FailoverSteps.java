@@ -1,12 +1,9 @@
 package dev.hedgerow.cli.demo;
 
-import dev.hedgerow.api.Graph;
-import dev.hedgerow.cli.terminal.CellFormat;
+import dev.hedgerow.api.Query;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.client.ServerProcess;
 import dev.hedgerow.kernel.Environment;
-import dev.hedgerow.kernel.Failure;
-import dev.hedgerow.kernel.HedgerowException;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -57,17 +54,14 @@ final class FailoverSteps {
             throw new IllegalStateException("no server was killed");
         }
         long begun = demoOutput.now();
-        Graph own = server.startReady(DemoServers.PATIENCE).graph(graph).show();
+        Query head = Query.builder("RETURN 1").at(DemoWriter.BRANCH).build();
+        String own = server.startReady(DemoServers.PATIENCE).graph(graph).query(head).commit();
         demoOutput.line("up again in %s, at %s".formatted(demoOutput.since(begun), server.url()));
-        Table table = Table.of("", "HEAD", "HOLDS");
-        Graph others = cluster.client().graph(graph).show();
-        table.row("the killed server", own.commit(), CellFormat.totals(own.counts()));
-        table.row("the cluster", others.commit(), CellFormat.totals(others.counts()));
-        demoOutput.table(table);
-        if (!own.commit().equals(others.commit())) {
-            throw HedgerowException.of(
-                    Failure.CORRUPT,
-                    "The demo failed: the restarted server has not caught up with the cluster's newest commit");
-        }
+        String others = cluster.client().graph(graph).query(head).commit();
+        demoOutput.table(
+                Table.of("", "LAST OF THOSE WRITES")
+                        .row("the killed server", own)
+                        .row("the cluster", others));
+        DemoOutput.require(own.equals(others), "the restarted server must have the newest commit");
     }
 }

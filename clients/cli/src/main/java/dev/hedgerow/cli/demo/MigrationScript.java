@@ -9,7 +9,6 @@ import dev.hedgerow.client.GraphClient;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * The steps of {@code hedgerow demo --migration}: a schema change rewrites all rows. A later
@@ -56,10 +55,10 @@ record MigrationScript(DemoOutput out, SingleServer server) {
                                                     .progress()
                                                     .filter(progress -> progress.done() > 0));
                     out.step(
-                            "A later operation ends first. Is anything in flight?",
+                            "Proof 1: a later operation ends first, and the earlier one stays in flight",
                             () -> overtake(change));
                     out.step(
-                            "Kill the server with -9 in the middle of the conversion",
+                            "Proof 2: kill the server with -9 in the middle of the conversion",
                             () -> crash(change));
                 });
     }
@@ -79,9 +78,6 @@ record MigrationScript(DemoOutput out, SingleServer server) {
         out.line(BEFORE);
     }
 
-    /**
-     * It uses no commands, because their start would take longer than the conversion of many rows.
-     */
     private void overtake(String change) {
         var operations = server.client().operations();
         var task =
@@ -103,16 +99,9 @@ record MigrationScript(DemoOutput out, SingleServer server) {
                                 Optional.empty(),
                                 Optional.empty())
                         .operations();
-        out.line("the newest operation: %s has %s".formatted(later.kind(), later.state()));
-        inFlight.forEach(each ->
-                out.line(
-                        "in flight: %s is %s, and declares the targets %s"
-                                .formatted(
-                                        each.kind(),
-                                        each.state(),
-                                        each.targets().stream()
-                                                .map(Operation.Target::kind)
-                                                .collect(Collectors.joining(", ")))));
+        out.line("started a short operation that deletes expired branches; the newest is first:");
+        var _ = server.shell().run("operation", "list", "--graph", GRAPH);
+        var _ = server.shell().run("operation", "list", "--graph", GRAPH, "--in-flight");
         DemoOutput.require(
                 later.succeeded() && inFlight.stream().anyMatch(each -> each.id().equals(change)),
                 "the earlier operation must be in flight");

@@ -74,7 +74,7 @@ record PartitionSteps(
                         out.line("the majority has acknowledged the price 5");
                     });
             out.step(
-                    "Freeze the others, and wake the old leader: it is cut off, and refuses to answer",
+                    "Freeze the others, and wake the old leader: it is cut off, so it cannot renew its lease",
                     () -> {
                         signal("STOP", others);
                         signal("CONT", List.of(leader));

@@ -174,6 +174,7 @@ record ReviewScript(DemoOutput out, SingleServer server, Flights flights) {
                         .findFirst()
                         .orElseThrow()
                         .id();
+        out.line("--if-version binds her decision to exactly the changes that she has read:");
         ada.runBriefly(
                 1,
                 "review",

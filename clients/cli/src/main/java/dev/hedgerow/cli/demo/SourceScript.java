@@ -32,10 +32,10 @@ record SourceScript(DemoOutput out, SingleServer server, Flights flights, Enviro
             reader.stop();
         }
         out.line(
-                "Meanwhile %s queries saw %s; %s failed"
+                "Meanwhile %s queries counted %s; %s failed"
                         .formatted(
                                 TextFormat.count(reader.queries()),
-                                reader.answers(),
+                                String.join(" or ", reader.answers()),
                                 TextFormat.count(reader.failures())));
         DemoOutput.require(
                 reader.failures() == 0 && reader.answers().size() == 2,
@@ -58,7 +58,7 @@ record SourceScript(DemoOutput out, SingleServer server, Flights flights, Enviro
         DemoShell shell = server.shell();
         String lock = shell.run("release", "lock", "acquire", GRAPH, "nightly");
         out.step(
-                "The file grows: the graph is reported stale",
+                "The file grows, and its writer says so: the graph is reported stale",
                 () -> {
                     shell.write(FILE, flights.text(Flights.AIRPORTS));
                     shell.runBriefly(4, "source", "touch", GRAPH);
