@@ -50,7 +50,8 @@ public record Address(List<URI> urls, Optional<String> token, TrustedCertificate
         if (url.getHost() == null || !("http".equals(scheme) || "https".equals(scheme))) {
             throw ClientException.local(
                     Failure.INVALID_REQUEST,
-                    "Invalid server URL '%s': expected http://HOST:PORT".formatted(url));
+                    "Invalid server URL '%s': expected http://HOST:PORT with the port of the REST API, by default 7420"
+                            .formatted(url));
         }
     }
 

@@ -36,10 +36,10 @@ public final class BranchCommands {
     int create(
             @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
             @Parameters(paramLabel = "NAME") String name,
-            @Option(names = "--from", paramLabel = "VIEW", defaultValue = GraphAddress.MAIN)
-                    String from,
+            @Option(names = "--from", paramLabel = "VIEW") Optional<String> start,
             @Option(names = "--ttl", paramLabel = "DURATION") Optional<String> ttl,
             @Option(names = "--delete-on-merge") boolean onMerge) {
+        String from = start.orElse(graphAddress.branch());
         var body =
                 new History.CreateBranch(
                         Optional.of(name), Optional.of(from), RuleCommands.lifetime(ttl, onMerge));
@@ -203,11 +203,12 @@ public final class BranchCommands {
     int unify(
             @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
             @Parameters(paramLabel = "BRANCH") String from,
-            @Option(names = "--into", paramLabel = "BRANCH", defaultValue = "main") String into,
+            @Option(names = "--into", paramLabel = "BRANCH") Optional<String> target,
             @Option(
                             names = {"-m", "--message"},
                             paramLabel = "TEXT")
                     Optional<String> message) {
+        String into = target.orElse(graphAddress.targetOf(from));
         var request = new History.Unify(from, Optional.of(into), message);
         while (true) {
             WriteResult written = calls(graphAddress).unify(request);

@@ -42,8 +42,7 @@ public final class MergeCommands {
     int merge(
             @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
             @Parameters(paramLabel = "FROM") String from,
-            @Option(names = "--into", paramLabel = "BRANCH", defaultValue = GraphAddress.MAIN)
-                    String into,
+            @Option(names = "--into", paramLabel = "BRANCH") Optional<String> target,
             @Option(names = "--dry-run") boolean preview,
             @Option(names = "--take", paramLabel = "ours|theirs") Optional<String> take,
             @Option(names = "--resolve", paramLabel = "ENTITY[.PROPERTY]=SIDE")
@@ -53,6 +52,7 @@ public final class MergeCommands {
                             paramLabel = "TEXT")
                     Optional<String> message,
             @Option(names = "--reason", paramLabel = "TEXT") Optional<String> reason) {
+        String into = target.orElse(graphAddress.targetOf(from));
         GraphClient calls = session.server().graph(graphAddress.graph());
         if (preview) {
             if (take.isPresent() || resolve != null || message.isPresent() || reason.isPresent()) {

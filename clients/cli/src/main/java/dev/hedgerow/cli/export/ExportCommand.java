@@ -48,6 +48,11 @@ public final class ExportCommand {
                 throw UsageErrors.of(
                         "Server-side export supports only Parquet and CSV: add --format parquet or --format csv");
             }
+            if (to.filter(file -> file.matches("(?i).*\\.(csv|parquet)")).isPresent()) {
+                throw UsageErrors.of(
+                        "Cannot write JSONL to %s. CSV and Parquet have a file for each type: use --format csv or --format parquet, and --to DIRECTORY"
+                                .formatted(to.get()));
+            }
             return lines(graphAddress, to.map(Path::of));
         }
         Manifest.Format tables = Manifest.Format.parse(format);

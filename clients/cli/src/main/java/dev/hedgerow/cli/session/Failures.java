@@ -221,7 +221,18 @@ public final class Failures {
         Stream.concat(report.context().keySet().stream(), Stream.of(report.code()))
                 .flatMap(trigger -> Advice.find(command, "!" + trigger).stream())
                 .limit(1)
-                .flatMap(advice -> advice.text(session, label -> argument(command, label)).stream())
+                .flatMap(advice ->
+                        advice
+                                .text(
+                                        session,
+                                        label ->
+                                                argument(command, label)
+                                                        .or(() ->
+                                                                Optional.ofNullable(
+                                                                                report.context()
+                                                                                        .get(label))
+                                                                        .map(String::valueOf)))
+                                .stream())
                 .forEach(terminal.err()::println);
     }
 

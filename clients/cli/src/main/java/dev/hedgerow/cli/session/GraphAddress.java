@@ -22,6 +22,11 @@ public record GraphAddress(String graph, Optional<String> at) {
         return at.orElse(MAIN);
     }
 
+    /** The default target of a merge: the current branch, as in Git, unless that is merged. */
+    public String targetOf(String from) {
+        return branch().equals(from) ? MAIN : branch();
+    }
+
     /** The address as on the command line. */
     public String address() {
         return at.map(view -> graph + "@" + view).orElse(graph);

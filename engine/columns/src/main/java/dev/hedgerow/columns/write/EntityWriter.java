@@ -117,7 +117,9 @@ final class EntityWriter implements GraphWriter {
         var key = new EntityKey.NodeKey(type.name(), id);
         if (graph.find(key) != GraphData.NONE) {
             throw PropertyChanges.refused(
-                    key.toString(), "already exists", "use MERGE to find or create it");
+                    key.toString(),
+                    "already exists",
+                    "MERGE on its key alone, and SET the other properties");
         }
         return filled(true, graph.pending().createNode(key), values);
     }

@@ -53,7 +53,7 @@ final class FirstError extends BaseErrorListener {
     /** How SQL statements start. Consulted only for a query that is not valid Cypher. */
     private static final Pattern SQL =
             Pattern.compile(
-                    "(SELECT|UPDATE|DESCRIBE|ALTER TABLE|INSERT INTO|DELETE FROM|(CREATE|DROP) TABLE|SHOW TABLES)\\b.*",
+                    "(SELECT|UPDATE|DESCRIBE|INSERT INTO|DELETE FROM|(CREATE|DROP) TABLE|SHOW TABLES)\\b.*",
                     Pattern.DOTALL);
 
     private static final Set<Integer> OPENING =
@@ -94,6 +94,15 @@ final class FirstError extends BaseErrorListener {
         }
         String start =
                 tokens.get(0).getText() + " " + (tokens.size() > 1 ? tokens.get(1).getText() : "");
+        if (text.equalsIgnoreCase("LIKE")) {
+            return "Cypher has no LIKE. Write CONTAINS, STARTS WITH, ENDS WITH, or =~ with a regular expression.";
+        }
+        if (text.equals(":") && start.equalsIgnoreCase("CREATE INDEX")) {
+            return "This is the syntax of Neo4j 3. Write CREATE INDEX FOR (n:Label) ON (n.property).";
+        }
+        if (start.equalsIgnoreCase("ALTER TABLE")) {
+            return "The query must be Cypher, not SQL. An open graph takes any property; change a typed one with 'hedgerow schema add-property' or 'hedgerow schema apply'.";
+        }
         if (SQL.matcher(Keywords.upper(start)).matches()) {
             return "The query must be Cypher, not SQL. Read with MATCH (n:Label) RETURN n, write with CREATE (:Label {id: 1}), and list the labels with CALL db.labels().";
         }

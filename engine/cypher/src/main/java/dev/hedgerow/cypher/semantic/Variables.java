@@ -110,8 +110,13 @@ final class Variables {
             String fix = SpellingSuggester.fix(variable.name(), names());
             throw CypherError.UNDEFINED_VARIABLE.at(
                     variable.position(),
-                    "The variable '%s' is not defined%s"
-                            .formatted(variable.name(), fix.isEmpty() ? "." : "; " + fix));
+                    "The variable '%s' is not defined%s%s"
+                            .formatted(
+                                    variable.name(),
+                                    fix.isEmpty() ? "" : "; " + fix,
+                                    fix.endsWith("?")
+                                            ? ""
+                                            : ". If it is a string, put it in quotes."));
         }
         return binding.type();
     }

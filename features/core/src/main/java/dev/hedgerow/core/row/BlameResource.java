@@ -61,7 +61,8 @@ record BlameResource(Engine engine, Authorizer authorizer) {
         boolean isEdge = request.from().isPresent();
         if (isEdge != request.to().isPresent() || (!isEdge && request.key().isEmpty())) {
             throw Call.invalid(
-                    "Blame needs the 'key' of a node, or both 'from' and 'to' of a relationship");
+                    "Blame needs a type and then the key of a node, or a type with both 'from' and 'to' of a relationship; got only the type '%.100s'"
+                            .formatted(request.type()));
         }
         String address = graph.entry().name() + "@" + at;
         try (GraphView view = engine.queries().releases().view(graph, at)) {

@@ -171,7 +171,7 @@ public final class ForeignFormats {
     static HedgerowException document(Path path) {
         return unsupported(
                 path,
-                "one JSON document: write each of its arrays of rows to a file, for example with jq .rows");
+                "one JSON document: leave it out, or write each of its arrays of rows to a file, for example with jq .rows if one is called rows");
     }
 
     public static HedgerowException unsupported(Path path, String what) {

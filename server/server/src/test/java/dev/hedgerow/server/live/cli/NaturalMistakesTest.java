@@ -42,6 +42,14 @@ final class NaturalMistakesTest {
             query rail 'select * from Station' => Cypher, not SQL
             query rail 'INSERT INTO Station VALUES (1)' => Cypher, not SQL
             query rail 'SHOW TABLES' => CALL db.labels()
+            query rail 'MATCH (s) WHERE s.name LIKE 1 RETURN s' => CONTAINS
+            query rail 'CREATE INDEX ON :Station(name)' => CREATE INDEX FOR
+            query rail 'ALTER TABLE Station ADD x INT' => schema add-property
+            query rail 'MATCH (s {name: Bern}) RETURN s' => put it in quotes
+            query rail 'CREATE (:Station {id: 1, name: "x"})' => MERGE on its key alone
+            export rail --to DIR/rail.csv => --format csv
+            blame rail 1 => got only the type '1'
+            log rail --oneline => leave the option out
             query rail :schema => A query starts with a clause
             'MATCH (n) RETURN n' => $ query . 'MATCH (n) RETURN n LIMIT 5'
             import DIR/stations.csv => got the file => $ import stations 'DIR/stations.csv' --yes
@@ -101,6 +109,10 @@ final class NaturalMistakesTest {
             assertAll(
                     table.lines().map(row -> () -> check(server, List.of(row.split(" => ", -1)))));
             assertThat(run(server, "diff rail main..dev", true)).contains("1 Station inserted");
+            assertThat(run(server, "branch create . child", "rail@dev", true)).contains("from dev");
+            assertThat(run(server, "merge . main --dry-run", "rail@child", true)).contains("child");
+            assertThat(run(server, "merge . dev --dry-run", "rail@dev", true))
+                    .contains("1 Station inserted");
         } finally {
             for (String schema : List.of("rail.pg", "stations.pg", "lines.pg", "trains.pg")) {
                 Files.deleteIfExists(Path.of(schema));
@@ -121,6 +133,10 @@ final class NaturalMistakesTest {
     }
 
     private String run(LiveServer server, String line, boolean succeeds) {
+        return run(server, line, "rail", succeeds);
+    }
+
+    private String run(LiveServer server, String line, String current, boolean succeeds) {
         List<String> words =
                 WORD.matcher(line)
                         .results()
@@ -132,7 +148,7 @@ final class NaturalMistakesTest {
                 Map.of(
                         "HEDGEROW_URL", server.url("").toString(),
                         "HEDGEROW_TOKEN", server.token(),
-                        "HEDGEROW_GRAPH", "rail",
+                        "HEDGEROW_GRAPH", current,
                         "HOME", folder.toString());
         var terminal = Terminal.plain(out, new PrintStream(out, true, UTF_8));
         int code = Main.run(words, terminal, server.environment(), variables);
