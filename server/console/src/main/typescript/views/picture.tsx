@@ -75,7 +75,7 @@ export function Picture({
                     onClick={() => choose(arrow.name)}
                 >
                     <text x={arrow.x} y={arrow.y + 4}>
-                        {clipped(schema.edges.find((each) => each.name === arrow.name)?.relationshipType ?? "")}
+                        {arrow.label}
                     </text>
                 </g>
             ))}
