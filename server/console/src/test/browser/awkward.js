@@ -44,6 +44,7 @@ const elements = (within = canvas) =>
             isLabelled: each.style("label") !== "",
             at: each.isNode() ? each.renderedPosition() : each.renderedMidpoint(),
             model: each.isNode() ? each.position() : undefined,
+            width: each.width(),
             line: each.isEdge() ? each.style("line-style") : undefined,
         })),
     );
@@ -253,6 +254,92 @@ for (const graph of ["typed", "open"]) {
         assert.equal(added.length, 2, "equal parallel relationships");
     });
 }
+
+const SIDE = 15;
+const GRID = `
+    UNWIND range(0, ${SIDE ** 2 - 1}) AS i WITH i, i % ${SIDE} AS x, i / ${SIDE} AS y
+    CREATE (n:Crossing {name: 'Crossing ' + toString(i), i: i, x: x, y: y, half: CASE WHEN x < 7 THEN 'west' ELSE 'east' END})
+    SET n += CASE WHEN i = 0 THEN {} WHEN i % 2 = 0 THEN {latitude: 50 + y / 10.0, longitude: x / 10.0}
+        ELSE {at: point({latitude: 50 + y / 10.0, longitude: x / 10.0})} END
+    WITH collect(n) AS all UNWIND all AS a UNWIND all AS b WITH a, b WHERE abs(a.x - b.x) + abs(a.y - b.y) = 1 AND a.i < b.i
+    CREATE (a)-[:STREET]->(b) WITH a, b WHERE 112 IN [a.i, b.i] CREATE (b)-[:STREET]->(a)`;
+
+function correlation(pairs) {
+    const mean = (term) => pairs.reduce((sum, pair) => sum + term(pair), 0) / pairs.length;
+    const covariance = (i, j) => mean((pair) => pair[i] * pair[j]) - mean((pair) => pair[i]) * mean((pair) => pair[j]);
+    return covariance(0, 1) / Math.sqrt(covariance(0, 0) * covariance(1, 1));
+}
+
+async function crossings() {
+    await drawn("225 nodes");
+    return (await elements()).flatMap((each) => {
+        const i = Number(each.label.split(" ")[1]);
+        return each.model ? [{ ...each, i, x: i % SIDE, y: Math.floor(i / SIDE) }] : [];
+    });
+}
+
+await step("a grid is placed by its coordinates, and keeps its shape without them", async () => {
+    await api("POST", "/v1/graphs", { name: "grid" });
+    await api("POST", "/v1/graphs/grid/query", { cypher: GRID });
+    // in the order of creation, even a poor layout begins well
+    const cypher = "MATCH (a)-[r]->(b) RETURN a, r, b ORDER BY a.i * 97 % 225, b.i";
+    await page.goto(link(`/g/grid/query#q=${encodeURIComponent(cypher)}`));
+    const map = await crossings();
+    assert.ok(correlation(map.map(({ x, at }) => [x, at.x])) > 0.99, "east is right");
+    assert.ok(correlation(map.map(({ y, at }) => [y, at.y])) < -0.99, "north is up");
+    await page.getByText("Placed without coordinates: 1 node.").waitFor();
+    await click("Place by coordinates");
+    await page.reload();
+    const all = await crossings();
+    await page.getByRole("button", { name: "Place by coordinates", pressed: false }).waitFor();
+    const distances = (a, b) => [
+        Math.abs(a.x - b.x) + Math.abs(a.y - b.y),
+        Math.hypot(a.at.x - b.at.x, a.at.y - b.at.y),
+    ];
+    const fit = correlation(all.flatMap((a) => all.map((b) => distances(a, b))));
+    console.log(`  drawn and graph distances correlate with ${fit.toFixed(2)}`);
+    assert.ok(fit > 0.75);
+    assert.ok(all.find(({ i }) => i === 112).isLabelled, "the best-connected node has a caption");
+});
+
+await step("the legend colours and sizes by a property from the keyboard, and explains both", async () => {
+    const keys = async (text) => {
+        await page.getByRole("button", { name: "Crossing 225" }).press("Enter");
+        await page.getByRole("combobox").fill(text);
+        await page.keyboard.press("Enter");
+        const shown = page.getByRole("group", { name: text }).locator(".type");
+        await shown.first().waitFor();
+        return shown.allTextContents();
+    };
+    assert.deepEqual(await keys("Colour by half"), ["east", "west"]);
+    assert.ok((await crossings()).every(({ x, classes }) => classes.includes(x < 7 ? "hue-2" : "hue-1")));
+    assert.deepEqual(await keys("Colour by x"), ["0 to 2", "3 to 5", "6 to 8", "9 to 11", "12 to 14"]);
+    assert.ok((await crossings()).every(({ x, classes }) => classes.includes(`ramp-${Math.floor(x / 3)}`)));
+    assert.deepEqual(await keys("Size by latitude"), ["50 or no number", "51.4"]);
+    const sized = (await crossings()).filter(({ i }) => i % 2 === 0);
+    assert.ok(correlation(sized.map(({ y, width }) => [y, width ** 2])) > 0.99);
+    await checkAccessibility("grid");
+});
+
+await step("no label of a schema diagram overlaps another or a type", async () => {
+    const types = ["A", "B", "C", "D"];
+    const edges = types.flatMap((a) =>
+        types.flatMap((b) => [1, 2].map((i) => `edge RELATES_${a}_TO_${b}_IN_WAY_${i}: ${a} -> ${b}`)),
+    );
+    const schema = [...types.map((type) => `node ${type} { id: I64 @key }`), ...edges].join("\n");
+    await api("POST", "/v1/graphs", { name: "tangle", schema });
+    await page.goto(link("/g/tangle/schema"));
+    await page
+        .locator(".arrow text")
+        .nth(edges.length - 1)
+        .waitFor();
+    const boxes = await page
+        .locator(".arrow text, .box rect")
+        .evaluateAll((all) => all.map((each) => each.getBoundingClientRect().toJSON()));
+    const overlaps = (a, b) => a !== b && a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
+    assert.equal(boxes.filter((a) => boxes.some((b) => overlaps(a, b))).length, 0);
+    assert.deepEqual(await defectsOf("tangle"), []);
+});
 
 await step("the views of the server and of an import have no defects either", async () => {
     const found = [];

@@ -177,6 +177,9 @@ export interface Look {
     hue?: string;
     /** A property. Only the drawings of queries use it, and never reviews. */
     caption?: string | undefined;
+    /** Properties, with the same scope. */
+    colourBy?: string | undefined;
+    sizeBy?: string | undefined;
 }
 
 const lookKey = (graph: string, type: string): string => `hedgerow:look:${graph}:${type}`;

@@ -2,10 +2,14 @@
 import { type ComponentProps, type ReactNode, Suspense, lazy } from "react";
 import { count, plural } from "../base/format";
 import { Placeholder } from "../base/parts";
+import type { Point } from "./layout";
 
 export type State = "added" | "changed" | "removed" | "same";
 
 export const signs: Record<State, string> = { added: "+", changed: "~", removed: "−", same: "" };
+
+/** The colours of numbers, from low to high. */
+export const RAMP = ["ramp-0", "ramp-1", "ramp-2", "ramp-3", "ramp-4"];
 
 /** A node or a relationship. */
 export interface Item {
@@ -14,6 +18,10 @@ export interface Item {
     caption: string;
     /** The name of a colour in the style sheet. */
     hue: string;
+    /** A factor of the normal diameter or line width. */
+    size?: number | undefined;
+    /** The coordinates of a node, in any unit. */
+    place?: Point | undefined;
     state: State;
     /** The names of the properties that have changed. */
     changed: string[];

@@ -2,26 +2,33 @@
  * Draws items with Cytoscape.js. A node keeps its position while others come and go, also if it is absent for a while.
  * Layouts run in a worker, and elements are added in batches, so that the page stays responsive.
  */
-import cytoscape, {
-    type Core,
-    type ElementDefinition,
-    type NodeSingular,
-    type SingularElementArgument,
-} from "cytoscape";
+import cytoscape, { type Core, type ElementDefinition, type NodeSingular } from "cytoscape";
 import { colour } from "../base/theme";
 import { workerScript } from "../base/workers";
 import { type Item, pair, signs } from "./items";
 import type { Layout, LayoutRequest, Point } from "./layout";
-import { FONT_SIZE, NODE_SIZE, stylesheet } from "./style";
+import { FONT_SIZE, NODE_SIZE, diameter, stylesheet } from "./style";
 
 const BATCH = 250;
 const CAPTION_MAX = 24;
 const POSITIONS_MAX = 20_000;
-/** With more elements, fewer details are computed. Lines are fainter from a third of it. */
+/** With more elements, fewer details are computed. */
 const CROWDED = 500;
 /** In the visible part of the drawing. Beyond it, only changed and selected relationships have captions. */
 const EDGE_CAPTIONS_MAX = 40;
 const NODE_CAPTIONS_MAX = 120;
+/** Among at least 50 visible nodes, the captions of so many of the best-connected ones may cover other nodes. */
+const HUBS = 10;
+/** With more elements, lines stay thin when the user zooms out: they would fill the drawing, and take long to restyle. */
+const MAGNIFIED_MAX = 5000;
+/** Above any number of relationships. */
+const CHANGED_RANK = 1e6;
+const SIDES = { below: [0, 1], above: [0, -1], right: [1, 0], left: [-1, 0] } as const;
+
+type Box = Point & { width: number; height: number };
+
+const overlap = (a: Box, b: Box) =>
+    2 * Math.abs(a.x - b.x) < a.width + b.width && 2 * Math.abs(a.y - b.y) < a.height + b.height;
 
 export interface Listener {
     select: (id: string | null) => void;
@@ -48,15 +55,18 @@ function freeSector(id: string, items: Item[], positions: Map<string, Point>): {
 
 function definitions(items: Item[], positions: Map<string, Point>): ElementDefinition[] {
     const bundles = Map.groupBy(items, pair);
+    const edges = items.filter((each) => each.ends).length;
+    const isDense = items.length > CROWDED / 3 && edges > 2 * (items.length - edges);
     return items.map((item) => {
-        const { id, ends, caption, state, changed } = item;
-        const classes = [item.hue, state, ...(items.length > CROWDED / 3 ? ["crowded"] : [])];
+        const { id, ends, caption, state, changed, size = 1 } = item;
+        const classes = [item.hue, state, ...(isDense ? ["dense"] : [])];
         if (!ends) {
             return {
                 classes,
                 data: {
                     id,
                     caption,
+                    size,
                     label: [caption, changed.map((name) => `~${name}`).join(" ")].filter(Boolean).map(cut).join("\n"),
                 },
             };
@@ -72,13 +82,15 @@ function definitions(items: Item[], positions: Map<string, Point>): ElementDefin
         const step = source === target ? 56 : Math.min(34, 340 / bundle.length);
         // without brackets, the sign would look like that of a number
         const label = (state === "same" ? "" : `[${signs[state]}] `) + cut(caption);
-        return { classes, data: { id, caption, source, target, label, step, turn: `${turn.toFixed(2)}rad` } };
+        return { classes, data: { id, caption, size, source, target, label, step, turn: `${turn.toFixed(2)}rad` } };
     });
 }
 
 export class Scene {
     private readonly cy: Core;
     private readonly positions = new Map<string, Point>();
+    /** The coordinates from which positions were computed. */
+    private readonly places = new Map<string, string | undefined>();
     /** Whether the user has moved the view, which then stays as it is when the canvas is resized. */
     private isMoved = false;
     private fitted = "";
@@ -167,7 +179,11 @@ export class Scene {
     /** Places the nodes that have no position, and returns whether there were any. */
     private async arrange(items: Item[], kind: Layout, signal: AbortSignal): Promise<boolean> {
         const nodes = items.filter((each) => !each.ends).map((each) => each.id);
-        const fixed = nodes.map((id) => this.positions.get(id));
+        const places = items.slice(0, nodes.length).map((each) => each.place);
+        // the scale of a map depends on all of its nodes
+        const remaps = kind === "map" && nodes.some((id, i) => this.places.get(id) !== JSON.stringify(places[i]));
+        const isPinned = (id: string) => this.cy.getElementById(id).data("pinned");
+        const fixed = nodes.map((id) => (remaps && !isPinned(id) ? undefined : this.positions.get(id)));
         if (fixed.every(Boolean)) {
             return false;
         }
@@ -186,14 +202,25 @@ export class Scene {
             );
         const aspect = this.cy.width() / Math.max(1, this.cy.height());
         // layers cannot grow around nodes that stay
-        const stays = nodes.some((id, index) => fixed[index] && !this.cy.getElementById(id).data("pinned"));
+        const stays = nodes.some((id, index) => fixed[index] && !isPinned(id));
         const worker = new Worker(workerScript("layout"), { type: "module" });
         const placed = await new Promise<Point[]>((resolve, reject) => {
             worker.onmessage = ({ data }) => resolve(data);
             worker.onerror = () => reject(new Error("Cannot compute the layout. The table has the same rows."));
             signal.addEventListener("abort", reject);
-            worker.postMessage({ kind: stays ? "force" : kind, fixed, links, aspect, letters } satisfies LayoutRequest);
+            worker.postMessage({
+                kind: stays && kind === "hierarchy" ? "force" : kind,
+                fixed,
+                places,
+                links,
+                aspect,
+                letters,
+            } satisfies LayoutRequest);
         }).finally(() => worker.terminate());
+        if (kind === "map") {
+            this.places.clear();
+            nodes.forEach((id, index) => this.places.set(id, JSON.stringify(places[index])));
+        }
         nodes.forEach((id, index) => this.positions.set(id, fixed[index] ?? placed[index]!));
         return true;
     }
@@ -212,59 +239,90 @@ export class Scene {
         this.chooseCaptions();
     }
 
+    /** Keeps nodes and lines visible at a low zoom. The factors grow in steps, because each change restyles everything. */
+    private magnify(): void {
+        const { cy } = this;
+        const factor = (pixels: number, normal: number) =>
+            cy.elements().length > MAGNIFIED_MAX
+                ? 1
+                : 1.5 ** Math.max(0, Math.round(Math.log(pixels / normal / cy.zoom()) / Math.log(1.5)));
+        const [node, line] = [
+            factor(cy.nodes().length > CROWDED ? 3.5 : 7, NODE_SIZE),
+            factor(cy.$(".dense").empty() ? 1.3 : 0.6, 1.5),
+        ];
+        cy.batch(() =>
+            cy.elements().forEach((each) => {
+                const scale = each.data("size") * (each.isNode() ? node : line);
+                if (scale !== (each.data("scale") ?? 1)) {
+                    each.data("scale", scale);
+                }
+            }),
+        );
+    }
+
     /** Keeps captions readable at any zoom. Where two would overlap, the more important element keeps its own. */
     private chooseCaptions(): void {
         const { cy } = this;
+        this.magnify();
         const { x1, x2, y1, y2 } = cy.extent();
         const isVisible = ({ x, y }: Point) => x > x1 && x < x2 && y > y1 && y < y2;
         const font = Math.max(FONT_SIZE, Math.round((cy.zoom() > 0.25 ? 9.5 : 11) / cy.zoom()));
         const fonts = new Map<string, number>();
-        const taken: (Point & { width: number; height: number; owner?: string })[] = [];
-        const isFree = ({ x, y }: Point, width: number, height: number, owner = "") =>
-            !taken.some(
-                (box) =>
-                    box.owner !== owner &&
-                    2 * Math.abs(box.x - x) < box.width + width &&
-                    2 * Math.abs(box.y - y) < box.height + height,
-            );
-        const place = (element: SingularElementArgument, x: number, top: number) => {
-            const lines: string[] = element.data("label").split("\n");
-            const [width, height] = [
-                0.58 * font * Math.max(...lines.map((each) => each.length + 1)),
-                font * lines.length + 12,
-            ];
-            const y = top + height / 2;
-            if (isFree({ x, y }, width, height, element.id())) {
-                taken.push({ x, y, width, height });
-                fonts.set(element.id(), font);
-            }
-        };
+        const sides = new Map<string, string>();
         const nodes = cy
             .nodes()
             .filter((node) => isVisible(node.position()))
             .nodes();
-        if (nodes.length <= CROWDED) {
-            nodes.forEach(
-                (node) =>
-                    void taken.push({
-                        ...node.position(),
-                        owner: node.id(),
-                        width: NODE_SIZE + 12,
-                        height: NODE_SIZE + 12,
-                    }),
-            );
-        }
         const rank = (node: NodeSingular) =>
-            node.hasClass("selected") ? 2e6 : node.degree(false) + (node.hasClass("same") ? 0 : 1e6);
-        const ranked = nodes.map((node) => ({ node, rank: rank(node) })).sort((a, b) => b.rank - a.rank);
-        for (const { node } of ranked.slice(0, nodes.length > CROWDED ? NODE_CAPTIONS_MAX / 4 : NODE_CAPTIONS_MAX)) {
-            place(node, node.position("x"), node.position("y") + NODE_SIZE / 2);
+            node.hasClass("selected")
+                ? 2 * CHANGED_RANK
+                : node.degree(false) + (node.hasClass("same") ? 0 : CHANGED_RANK);
+        const ranked = nodes
+            .map((node) => ({
+                node,
+                rank: rank(node),
+                ...node.position(),
+                width: diameter(node) + 12,
+                height: diameter(node) + 12,
+            }))
+            .sort((a, b) => b.rank - a.rank);
+        const taken: Box[] = [];
+        const isFree = (box: Box) => !taken.some((other) => overlap(box, other));
+        for (const [index, own] of ranked.slice(0, CROWDED).entries()) {
+            if (fonts.size === (nodes.length > CROWDED ? NODE_CAPTIONS_MAX / 4 : NODE_CAPTIONS_MAX)) {
+                break;
+            }
+            const lines: string[] = own.node.data("label").split("\n");
+            const width = 0.58 * font * Math.max(...lines.map((each) => each.length + 1));
+            const height = 1.1 * font * lines.length + 6;
+            const mayCover = nodes.length >= 50 && index < HUBS && own.node.hasClass("same");
+            const [best] = Object.entries(SIDES)
+                .map(([side, [dx, dy]]) => {
+                    const box = {
+                        x: own.x + (dx * (own.width + width)) / 2,
+                        y: own.y + (dy * (own.height + height - 6)) / 2,
+                        width,
+                        height,
+                    };
+                    const covered = ranked.filter((other) => other !== own && overlap(box, other));
+                    return { side, box, cost: covered.reduce((sum, other) => sum + 1 + other.rank, 0) };
+                })
+                .filter(({ box, cost }) => cost < (mayCover ? CHANGED_RANK : 1) && isFree(box))
+                .filter(({ box }) => box.x - width / 2 > x1 && box.x + width / 2 < x2)
+                .sort((a, b) => a.cost - b.cost);
+            // a node with a caption is drawn on top, and would hide that of a hub
+            if (best && isFree({ ...own, width: own.width / 2, height: own.height / 2 })) {
+                taken.push(best.box);
+                fonts.set(own.node.id(), font);
+                sides.set(own.node.id(), best.side);
+            }
         }
+        taken.push(...ranked);
         const edges = nodes.connectedEdges();
         for (const group of cy.zoom() < 0.6 ? [] : [edges, edges.not(".same"), edges.filter(".near")]) {
             if (group.length <= EDGE_CAPTIONS_MAX) {
                 group
-                    .filter((edge) => isFree(edge.midpoint(), font, font / 2))
+                    .filter((edge) => isFree({ ...edge.midpoint(), width: font, height: font / 2 }))
                     .forEach((edge) => void fonts.set(edge.id(), 0.8 * font));
             }
         }
@@ -272,8 +330,9 @@ export class Scene {
         cy.batch(() =>
             cy.elements().forEach((each) => {
                 const size = fonts.get(each.id()) ?? 0;
-                if (size !== (each.data("font") ?? 0)) {
-                    each.data("font", size);
+                const side = sides.get(each.id());
+                if (size !== (each.data("font") ?? 0) || side !== each.data("side")) {
+                    each.data({ font: size, side });
                 }
             }),
         );

@@ -1,7 +1,8 @@
 /** The look of nodes and relationships. Signs, rings and dashes repeat what the colours of a change say. */
-import type { Css, StylesheetJson } from "cytoscape";
+import type { Css, EdgeSingular, NodeSingular, StylesheetJson } from "cytoscape";
 import { colour } from "../base/theme";
 import { HUES } from "../base/values";
+import { RAMP } from "./items";
 
 /** In pixels at a zoom of 1. */
 export const NODE_SIZE = 28;
@@ -15,6 +16,8 @@ const MARKS = {
 
 const icon = (path: string, stroke: string) =>
     `data:image/svg+xml,${encodeURIComponent(`<svg xmlns="http://www.w3.org/2000/svg" width="112" height="112" viewBox="0 0 28 28"><path d="${path}" fill="none" stroke="${stroke}" stroke-width="2.5"/></svg>`)}`;
+
+export const diameter = (node: NodeSingular): number => NODE_SIZE * (node.data("scale") || 1);
 
 const rule = (selector: string, style: Css.Node | Css.Edge) => ({ selector, style });
 const line = (name: string) => ({
@@ -49,7 +52,7 @@ export function stylesheet(): StylesheetJson {
             "text-rotation": "autorotate",
             "line-opacity": 0.7,
         } as Css.Edge),
-        rule(".crowded.same", { "line-opacity": 0.35 }),
+        rule(".dense.same", { "line-opacity": 0.35 }),
         rule("[?font]", {
             label: "data(label)",
             "font-size": "data(font)",
@@ -64,7 +67,7 @@ export function stylesheet(): StylesheetJson {
             "text-outline-color": ground,
             "text-outline-width": 2,
         }),
-        ...HUES.flatMap((hue) => [
+        ...[...HUES, ...RAMP].flatMap((hue) => [
             rule(`node.${hue}`, { "background-color": colour(hue) }),
             rule(`edge.${hue}`, line(hue)),
         ]),
@@ -82,6 +85,15 @@ export function stylesheet(): StylesheetJson {
         rule("node.removed", { "background-opacity": 0.15, "outline-style": "dashed" }),
         rule("node[?pinned]", { "border-width": 3, "border-color": colour("ink") }),
         rule("edge.near", { "line-opacity": 1, width: 2.5 }),
+        rule("node[?scale]", { width: diameter, height: diameter }),
+        rule("edge[?scale]", {
+            width: (edge: EdgeSingular) =>
+                edge.data("scale") * (edge.hasClass("same") && !edge.hasClass("near") ? 1.5 : 2.5),
+        }),
+        rule("node[side = 'above']", { "text-valign": "top", "text-margin-y": -6 }),
+        rule("node[side = 'right'], node[side = 'left']", { "text-valign": "center", "text-margin-y": 0 }),
+        rule("node[side = 'right']", { "text-halign": "right", "text-margin-x": 8 }),
+        rule("node[side = 'left']", { "text-halign": "left", "text-margin-x": -8 }),
         rule(".selected", { "underlay-color": colour("link"), "underlay-opacity": 0.3, "underlay-padding": 7 }),
     ];
 }

@@ -1,6 +1,6 @@
 /** The drawing of a query result or a review, with its tools. */
 import { type ReactNode, useEffect, useLayoutEffect, useMemo, useRef, useState } from "react";
-import { EyeOff, ImageDown, Minus, Network, Pin, Plus, Scan, Search, Waypoints } from "lucide-react";
+import { EyeOff, ImageDown, MapPinned, Minus, Network, Pin, Plus, Scan, Search, Waypoints } from "lucide-react";
 import { plural } from "../base/format";
 import { Button, Failure } from "../base/parts";
 import { PickerButton } from "../base/picker";
@@ -16,6 +16,8 @@ const EDGES_MAX = 5000;
 const PARALLEL_MAX = 20;
 /** Nodes and relationships together. The time for minimizing crossings grows much faster than their number. */
 const HIERARCHY_MAX = 1000;
+/** The key under which the browser remembers that the user has turned placing by coordinates off. */
+const NO_MAP = "hedgerow:no-map";
 
 interface Options {
     items: Item[];
@@ -61,7 +63,7 @@ export default function View(options: Options) {
     const scene = useRef<Scene>(null!);
     const latest = useRef(options);
     latest.current = options;
-    const [layout, setLayout] = useState<{ kind: Layout }>({ kind: "force" });
+    const [layout, setLayout] = useState<{ kind: Layout }>({ kind: localStorage.getItem(NO_MAP) ? "force" : "map" });
     const [hidden, setHidden] = useState(new Set<string>());
     const [pinned, setPinned] = useState(new Set<string>());
     const [done, setDone] = useState<{ shown: Item[]; layout: object; error?: Error }>();
@@ -72,6 +74,10 @@ export default function View(options: Options) {
     const shown = useMemo(() => limited(wanted), [wanted]);
     const isBusy = done?.shown !== shown || done.layout !== layout;
     const isLarge = shown.length > HIERARCHY_MAX;
+    const nodes = shown.filter((each) => !each.ends);
+    const unplaced = nodes.filter((each) => !each.place).length;
+    const canMap = nodes.length - unplaced >= Math.max(2, unplaced);
+    const isMap = canMap && layout.kind === "map";
 
     useEffect(() => {
         const created = new Scene(container.current!, {
@@ -88,7 +94,8 @@ export default function View(options: Options) {
     }, []);
     useEffect(() => {
         const control = new AbortController();
-        scene.current.show(shown, isLarge ? "force" : layout.kind, control.signal).then(
+        const kind = isMap ? "map" : layout.kind === "hierarchy" && !isLarge ? "hierarchy" : "force";
+        scene.current.show(shown, kind, control.signal).then(
             () => setDone({ shown, layout }),
             (error: Error) => control.signal.aborted || setDone({ shown, layout, error }),
         );
@@ -99,6 +106,10 @@ export default function View(options: Options) {
     const arrange = (kind: Layout) => {
         scene.current.keepOnly(pinned);
         setLayout({ kind });
+    };
+    const toggleMap = () => {
+        localStorage.setItem(NO_MAP, isMap ? "true" : "");
+        arrange(isMap ? "force" : "map");
     };
     const find = (id: string) => {
         scene.current.centre(id);
@@ -124,6 +135,7 @@ export default function View(options: Options) {
                             <Tool name="Hide the node" icon={<EyeOff />} run={node && hide} />
                         </>
                     )}
+                    {canMap && <Tool name="Place by coordinates" icon={<MapPinned />} on={isMap} run={toggleMap} />}
                     <Tool name="Force-directed layout" icon={<Waypoints />} run={() => arrange("force")} />
                     <Tool
                         name={`Hierarchical layout${isLarge ? `, for up to ${plural(HIERARCHY_MAX, "element")}` : ""}`}
@@ -145,6 +157,7 @@ export default function View(options: Options) {
                         Only {sizeOf(shown)} are drawn, of {sizeOf(wanted)}.
                     </p>
                 )}
+                {isMap && unplaced > 0 && <p>Placed without coordinates: {plural(unplaced, "node")}.</p>}
                 {notes}
                 {hidden.size > 0 && (
                     <Button small onClick={() => setHidden(new Set())}>

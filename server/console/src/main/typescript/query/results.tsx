@@ -9,6 +9,7 @@ import { caption, hue, keyText, lookOf, text } from "../base/values";
 import { Drawing, type Item, States, Tool, signs } from "../drawing/items";
 import { revision } from "./at";
 import { EntityHistory, Labels, type Neighbours, Properties, Relationships } from "./details";
+import { encoding, placeOf } from "./encoding";
 import { NEIGHBOURS, useExploration } from "./exploration";
 import { type Element, cellId, isNode, valuesOf } from "./graph";
 import { Legend } from "./legend";
@@ -35,6 +36,12 @@ interface BodyOptions {
 /** The nodes, and the relationships that have both of their nodes. */
 function itemsOf(graph: string, schema: Schema | undefined, elements: Element[]): Item[] {
     const ids = new Set(elements.map((each) => each.id));
+    const looks = new Map<string, Pick<Item, "hue" | "size">>();
+    for (const [type, members] of Map.groupBy(elements, (each) => each.entity.type)) {
+        const { colour, size } = encoding(graph, type, members);
+        const plain = hue(schema, type);
+        members.forEach(({ id }, i) => looks.set(id, { hue: colour?.hues[i] ?? plain, size: size?.factors[i] }));
+    }
     return elements
         .filter(({ ends = [] }) => ends.every((id) => ids.has(id)))
         .map((element) => {
@@ -42,7 +49,8 @@ function itemsOf(graph: string, schema: Schema | undefined, elements: Element[])
             const own = lookOf(graph, type).caption;
             const name =
                 own !== undefined && Object.hasOwn(properties, own) ? text(properties[own]) : caption(element.entity);
-            return { ...element, type, caption: name, hue: hue(schema, type) };
+            const place = element.ends ? undefined : placeOf(element.entity);
+            return { ...element, ...looks.get(element.id)!, type, caption: name, place };
         });
 }
 
