@@ -121,7 +121,6 @@ async function photograph(browser, link, review) {
     await page.getByRole("link", { name: "flights" }).first().waitFor();
 
     await open(`/g/flights/query#q=${encodeURIComponent(QUERY)}`);
-    await page.getByRole("button", { name: /^Run/ }).click();
     const drawing = page.locator(".canvas[aria-busy=false]");
     await drawing.waitFor();
     await save("console.png");
