@@ -104,6 +104,28 @@ benchmarks:
       - {work: "a process that reads 100 branches again (typed)", ours: 3.36 s, theirs: 0.18 s}
       - {work: "a process that reads 100 branches again (open)", ours: 3.74 s, theirs: 0.18 s}
 
+  fluree:
+    date: "2027-01-04"
+    commit: "ad1bc5c81"
+    peer: Fluree 4.2
+    command: "./hedgerow bench peers --python=venv/bin/python  # with the wheels, fluree, pandas and pyarrow"
+    jit: included
+    notes: >-
+      Each figure is the median of three rounds, on a faster machine than the table above. Only Hedgerow runs the query for triangles.
+    rows:
+      - {work: "load and first answer (typed)", ours: 2.39 s, theirs: 4.19 s}
+      - {work: "load and first answer (open)", ours: 5.97 s, theirs: 4.19 s}
+      - {work: "a process that queries, branches and merges (typed)", ours: 5.51 s, theirs: 65.34 s}
+      - {work: "a process that queries, branches and merges (open)", ours: 6.47 s, theirs: 65.34 s}
+      - {work: "of that, 1,000 lookups (typed)", ours: 1.04 s, theirs: 0.37 s}
+      - {work: "of that, 1,000 lookups (open)", ours: 1.08 s, theirs: 0.37 s}
+      - {work: "of that, 100 branches with a write (typed)", ours: 0.77 s, theirs: 52.56 s}
+      - {work: "of that, 100 branches with a write (open)", ours: 0.88 s, theirs: 52.56 s}
+      - {work: "its peak memory (typed)", ours: 418 MB, theirs: 1747 MB}
+      - {work: "its peak memory (open)", ours: 543 MB, theirs: 1747 MB}
+      - {work: "a process that reads 100 branches again (typed)", ours: 1.91 s, theirs: 0.68 s}
+      - {work: "a process that reads 100 branches again (open)", ours: 2.13 s, theirs: 0.68 s}
+
   trees:
     date: "2027-01-01"
     commit: "6f28175e2"
