@@ -37,7 +37,7 @@ final class TransactionMutantsTest {
                                     writeWithoutEffectBlocksAnotherWriterUntilTheTransactionIsClosed | LockRequests | changes.touched() | changes.rows().stream().map(Change::key)
                                     duplicateFailsItsStatementAlsoIfTheFirstIsNotCommittedYet | LockRequests | unique.forEach( | unique.subList(0, 0).forEach(
                                     serializableScansThatAddToEachOtherConflictAndAThirdLabelDoesNot | Workspace | ReadSet.union(reads) | writes.asReadSet(current().schema(), current().commit())
-                                    commitWithAnUnknownOutcomeIsLookedUpAndAppliedOnce | Workspace | outcome = resolveUnknownOutcome(write, e); | throw e;
+                                    commitWithAnUnknownOutcomeIsLookedUpAndAppliedOnce | Workspace | outcome = resolveUnknownOutcome(author.policy(), write, e); | throw e;
                             commitWithAnUnknownOutcomeIsLookedUpAndAppliedOnce | Workspace | return outcome instanceof Committed | return true
                     changesOfOpenTransactionsCountAgainstTheMemoryOfTheirToken | Workspace | memory.reserve(bytes); | bytes = 0;
                     """)
