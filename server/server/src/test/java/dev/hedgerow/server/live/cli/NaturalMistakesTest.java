@@ -110,8 +110,10 @@ final class NaturalMistakesTest {
                     table.lines().map(row -> () -> check(server, List.of(row.split(" => ", -1)))));
             assertThat(run(server, "diff rail main..dev", true)).contains("1 Station inserted");
             assertThat(run(server, "branch create . child", "rail@dev", true)).contains("from dev");
-            assertThat(run(server, "merge . main --dry-run", "rail@child", true)).contains(") into child (");
-            assertThat(run(server, "merge . dev --dry-run", "rail@dev", true)).contains(") into main (");
+            assertThat(run(server, "merge . main --dry-run", "rail@child", true))
+                    .contains(") into child (");
+            assertThat(run(server, "merge . dev --dry-run", "rail@dev", true))
+                    .contains(") into main (");
         } finally {
             for (String schema : List.of("rail.pg", "stations.pg", "lines.pg", "trains.pg")) {
                 Files.deleteIfExists(Path.of(schema));
