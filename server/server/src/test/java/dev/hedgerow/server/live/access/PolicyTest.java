@@ -715,8 +715,10 @@ rules:
             post(server.token(), "", "name", "g", "placement", Map.of("cell", "east"));
             for (int i = 0; i < 10; i++) {
                 protect("g", 0);
+                awaitLaterMillisecond(server, east);
                 server.post("/v1/tokens", Map.of("name", "t"), "Idempotency-Key", "k" + i);
                 server.post("/v1/tokens", Map.of("name", "t"), "Idempotency-Key", "k" + i);
+                awaitLaterMillisecond(east, server);
                 expected.addAll(
                         List.of("admin|protect a branch|g|done", "admin|create a token||done"));
             }
@@ -740,5 +742,13 @@ rules:
         AuditLog log = server.runtime().core().audit();
         var _ = log.trim(server.environment().clock().instant().plusSeconds(60));
         assertThat(log.read(Instant.EPOCH, "", false, 10)).isEmpty();
+    }
+
+    /** Entries of two cells in the same millisecond have no order. */
+    private static void awaitLaterMillisecond(LiveServer next, LiveServer last) {
+        long ended = last.runtime().core().store().time().toEpochMilli();
+        while (next.runtime().core().store().time().toEpochMilli() <= ended) {
+            Thread.onSpinWait();
+        }
     }
 }
