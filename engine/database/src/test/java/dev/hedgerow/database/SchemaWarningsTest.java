@@ -191,4 +191,22 @@ final class SchemaWarningsTest {
                                         "MATCH (:Widget {code: 1})-[:USES {since: 1}]->(n) RETURN n.since")))
                 .containsExactly("No node has the property 'since'.");
     }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = ';',
+            textBlock =
+                    """
+                    (r:Race) WHERE r.rain = NULL ; r.rain IS NULL
+                    (r:Race) WHERE null <> r.rain ; r.rain IS NOT NULL
+                    """)
+    void comparisonWithNullNamesTheTestForNull(String pattern, String test) {
+        Session open = db.createGraph("null" + Math.abs(pattern.hashCode()));
+        open.run("CREATE (:Race {rain: 1}), (:Race)");
+        Result result = open.run("MATCH " + pattern + " RETURN r");
+
+        assertThat(result.rows()).isEmpty();
+        assertThat(warnings(result)).singleElement().asString().endsWith("Test for " + test + ".");
+        assertThat(open.run("MATCH (r:Race) WHERE " + test + " RETURN r").rows()).hasSize(1);
+    }
 }

@@ -34,7 +34,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>This is abstract interpretation (Cousot and Cousot, POPL 1977): each variable has a {@link
  * Shape}, which labels and relationship types narrow. An impossible part narrows nothing, so that
- * one mistake has one warning. In an open graph all shapes are unknown.
+ * one mistake has one warning. In an open graph all shapes are unknown, and only a comparison with
+ * null has a warning.
  */
 final class SchemaCheck {
     private static final int NAMES_MAX = 8;
@@ -84,6 +85,15 @@ final class SchemaCheck {
 
     void compare(
             Expression left, String operator, Expression right, Position at, Variables variables) {
+        if ((operator.equals("=") || operator.equals("<>")) && isNull(left) != isNull(right)) {
+            String problem =
+                    "%s with null is never true. Test for %s IS %sNULL."
+                            .formatted(
+                                    operator,
+                                    text(isNull(left) ? right : left),
+                                    operator.equals("=") ? "" : "NOT ");
+            add(warning("comparison", problem, at));
+        }
         if (schema.isEmpty()) {
             return;
         }
@@ -114,6 +124,10 @@ final class SchemaCheck {
                 && !(mismatch.left().shape() instanceof Shape.Unknown)) {
             pending.add(mismatch);
         }
+    }
+
+    private static boolean isNull(Expression expression) {
+        return expression instanceof Expression.Literal(var value) && value == null;
     }
 
     private static boolean isStored(Side side) {
