@@ -423,6 +423,7 @@ final class TokenResource {
     private static HedgerowException missing(String id) {
         return HedgerowException.of(
                 Failure.NOT_FOUND,
-                "There is no token %s; 'hedgerow token list' shows the ids".formatted(id));
+                "There is no token with the id '%s'; 'hedgerow token list' shows the ids"
+                        .formatted(id));
     }
 }

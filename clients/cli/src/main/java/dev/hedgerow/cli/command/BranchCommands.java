@@ -141,7 +141,7 @@ public final class BranchCommands {
                                                 name,
                                                 b.graph(),
                                                 b.approvals() == 0
-                                                        ? ""
+                                                        ? "; administrators can still write to it"
                                                         : "; a review needs "
                                                                 + TextFormat.plural(
                                                                         b.approvals(),

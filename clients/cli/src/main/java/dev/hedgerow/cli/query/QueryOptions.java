@@ -49,6 +49,10 @@ public final class QueryOptions {
         if (waitForVectors) {
             throw UsageErrors.of("--wait applies only to queries in a .gq file");
         }
+        if (parameters != null && !text.contains("$")) {
+            throw UsageErrors.of(
+                    "The query must use its parameters as $NAME, but has no '$'. A shell replaces $NAME in double quotes, so put the query in single quotes");
+        }
         Query.Builder builder = Query.builder(text).parameters(Arguments.values(parameters));
         address.at().ifPresent(builder::at);
         minCommit.ifPresent(builder::minCommit);

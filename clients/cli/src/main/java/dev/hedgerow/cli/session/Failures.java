@@ -8,6 +8,7 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Reason;
 import dev.hedgerow.kernel.SpellingSuggester;
 import dev.hedgerow.kernel.Violation;
+import java.io.File;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.PrintWriter;
@@ -18,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -69,6 +71,9 @@ public final class Failures {
             terminal.err().lines(JsonOutput.MAPPER.writeValueAsString(json));
         } else {
             print(failureReport);
+            similarFile(exception)
+                    .map("Did you mean %s?"::formatted)
+                    .ifPresent(terminal.err()::println);
             advise(failureReport, command);
         }
         if (options.verbose) {
@@ -98,7 +103,16 @@ public final class Failures {
         List<String> words = operands(root, arguments);
         // Picocli continues after an unknown command: 'hlep load' lacks the arguments of 'load'.
         if (!words.isEmpty() && !root.getSubcommands().containsKey(words.getFirst())) {
-            unknown(root, words.getFirst(), words);
+            Optional<CommandSpec> swapped = swapped(root, words);
+            if (swapped.isPresent()) {
+                terminal.err()
+                        .println(
+                                "hedgerow: The verb comes second: did you mean '%s'?"
+                                        .formatted(HelpText.path(swapped.get())));
+                usage(swapped.get());
+            } else {
+                unknown(root, words.getFirst(), words);
+            }
         } else if (exception instanceof UnmatchedArgumentException unmatched) {
             int depth = command.getCommandSpec().qualifiedName().split(" ", -1).length - 1;
             unknown(
@@ -110,6 +124,30 @@ public final class Failures {
             usage(command.getCommandSpec());
         }
         return Failure.Kind.WRONG_USE.exitCode();
+    }
+
+    /** The command that has the first two words in the other order, as in 'list branches'. */
+    private static Optional<CommandSpec> swapped(CommandLine root, List<String> words) {
+        return root.getSubcommands().entrySet().stream()
+                .filter(each -> words.size() > 1 && words.get(1).matches(each.getKey() + "(e?s)?"))
+                .flatMap(each ->
+                        Stream.ofNullable(each.getValue().getSubcommands().get(words.getFirst())))
+                .map(CommandLine::getCommandSpec)
+                .findFirst();
+    }
+
+    /** A file of this machine with nearly the name of the one that is missing. */
+    private static Optional<String> similarFile(Exception exception) {
+        if (!(Objects.requireNonNullElse(exception.getCause(), exception)
+                        instanceof NoSuchFileException missing)
+                || missing.getFile() == null) {
+            return Optional.empty();
+        }
+        var file = new File(missing.getFile());
+        return Optional.ofNullable(file.getAbsoluteFile().getParentFile())
+                .map(File::list)
+                .flatMap(names -> SpellingSuggester.word(file.getName(), List.of(names)))
+                .map(name -> new File(file.getParentFile(), name).getPath());
     }
 
     private static CommandLine root(CommandLine command) {

@@ -59,7 +59,7 @@ record Refusal(Privilege needed, String what, String graph, String branch) {
                             + (grant.level().compareTo(AccessLevel.of(needed)) >= 0
                                     ? "that needs '%s', which only a signed-in user can use"
                                             .formatted(word)
-                                    : "that needs the right '%s', and it has only '%s'"
+                                    : "that needs the right '%1$s', and it has only '%2$s'. An administrator can issue another with 'hedgerow token create NAME --right %1$s'"
                                             .formatted(right, ResponseFormats.word(grant.level()))),
                     "needs",
                     right);

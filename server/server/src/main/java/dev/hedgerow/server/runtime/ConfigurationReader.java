@@ -136,7 +136,7 @@ public final class ConfigurationReader {
                         new Violation(
                                 flag,
                                 "unexpected argument",
-                                "settings are written as --NAME VALUE"));
+                                "write settings as in --port 7420; the server always runs in the foreground"));
                 continue;
             }
             int equals = flag.indexOf('=');

@@ -58,7 +58,7 @@ final class NaturalMistakesTest {
             graph create DIR/towns.pg => $ graph create towns 'DIR/towns.pg'
             load DIR/stations.csv => name the graph first
             blame rail station 1 => did you mean `Station`?
-            clone http://localhost:1/rail work => hedgerow clone http://localhost:1/rail --open work
+            clone http://localhost:1/rail work => hedgerow clone http://localhost:1/rail --open work => HEDGEROW_SOURCE_PASSWORD
             merge rail dev --token WRITER => cannot merge there directly => $ review open rail dev --into main
             merge dev => expected GRAPH and FROM, got only 'dev'
             merge rail dev main => --into
@@ -87,6 +87,17 @@ final class NaturalMistakesTest {
             review create rail dev => hedgerow review open shop
             graphs => $ graph list
             version => $ --version
+            create branch rail fix => did you mean 'branch create'? => hedgerow branch create shop
+            list branches rail => did you mean 'branch list'?
+            query rail 'MATCH (s {name: }) RETURN s' -p name=Bern => single quotes
+            query rail 'CREATE (:Station {id: 9})' --token READER => token create NAME --right write
+            import rail DIR/statoins.csv => Did you mean DIR/stations.csv?
+            schema apply rail DIR/town.pg => Did you mean DIR/towns.pg?
+            token create ada --read-only => only read by default
+            token revoke writer => no token with the id 'writer'
+            push origin main => hedgerow push GRAPH@BRANCH
+            export rail out.csv => --format csv --to DIRECTORY
+            stop => Ctrl-C
             """;
 
     @TempDir private Path folder;
@@ -100,11 +111,11 @@ final class NaturalMistakesTest {
             run(server, "import rail DIR/stations.csv --yes", true);
             run(server, "branch create rail dev", true);
             run(server, "query rail@dev 'CREATE (:Station {id: 3, name: \"Thun\"})'", true);
-            run(server, "branch protect rail main", true);
-            String token = run(server, "token create writer --right write -o json", true);
+            assertThat(run(server, "branch protect rail main", true))
+                    .contains("administrators can still");
             String table =
-                    MISTAKES.replace(
-                            "WRITER", LiveServer.JSON.readTree(token).path("token").asString());
+                    MISTAKES.replace("WRITER", token(server, "writer --right write"))
+                            .replace("READER", token(server, "reader"));
 
             assertAll(
                     table.lines().map(row -> () -> check(server, List.of(row.split(" => ", -1)))));
@@ -119,6 +130,11 @@ final class NaturalMistakesTest {
                 Files.deleteIfExists(Path.of(schema));
             }
         }
+    }
+
+    private String token(LiveServer server, String arguments) {
+        String created = run(server, "token create -o json " + arguments, true);
+        return LiveServer.JSON.readTree(created).path("token").asString();
     }
 
     private void check(LiveServer server, List<String> row) {

@@ -19,7 +19,8 @@ class SourceMutantsTest {
         assertThat(
                         new Mutant("sources." + type, before, after)
                                 .run(PostgresSourceTest.class, test, folder))
-                .containsInstanceOf(AssertionError.class);
+                .get()
+                .isInstanceOf(AssertionError.class);
     }
 
     @Test
