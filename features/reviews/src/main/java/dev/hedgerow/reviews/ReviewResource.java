@@ -710,6 +710,7 @@ public final class ReviewResource {
     private static HedgerowException missing(Graph graph, String id) {
         return HedgerowException.of(
                 Failure.NOT_FOUND,
-                "The graph %s has no review '%s'".formatted(graph.entry().name(), id));
+                "The graph %s has no review '%s'; 'hedgerow review list' shows reviews by their numbers"
+                        .formatted(graph.entry().name(), id));
     }
 }

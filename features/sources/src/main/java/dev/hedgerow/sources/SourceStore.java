@@ -100,7 +100,7 @@ public final class SourceStore {
                 .orElseThrow(() ->
                         HedgerowException.of(
                                 Failure.NOT_FOUND,
-                                "The graph is not a clone and has no source; add a source with 'hedgerow source add'"));
+                                "The graph is not a clone and has no source; 'hedgerow clone' copies a remote graph, and 'hedgerow source add' connects a database"));
     }
 
     /**

@@ -17,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -54,6 +55,10 @@ public final class ExportCommand {
                                 .formatted(to.get()));
             }
             return lines(graphAddress, to.map(Path::of));
+        }
+        if (!List.of("parquet", "csv").contains(format)) {
+            throw UsageErrors.of(
+                    "--format must be jsonl, parquet or csv, got '%s'".formatted(format));
         }
         Manifest.Format tables = Manifest.Format.parse(format);
         String place =

@@ -5,6 +5,8 @@ import dev.hedgerow.cypher.ast.Keywords;
 import dev.hedgerow.cypher.ast.Position;
 import dev.hedgerow.kernel.SpellingSuggester;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.antlr.v4.runtime.BaseErrorListener;
@@ -56,6 +58,48 @@ final class FirstError extends BaseErrorListener {
                     "(SELECT|UPDATE|DESCRIBE|INSERT INTO|DELETE FROM|(CREATE|DROP) TABLE|SHOW TABLES)\\b.*",
                     Pattern.DOTALL);
 
+    /** What to write instead of a word of SQL. */
+    private static final Map<String, String> INSTEAD =
+            Map.of(
+                    "LIKE", "CONTAINS, STARTS WITH, ENDS WITH, or =~ with a regular expression",
+                    "BETWEEN", "1 <= x <= 9",
+                    "HAVING", "WITH x, count(*) AS n WHERE n > 1 before RETURN",
+                    "UPDATE", "SET n.name = 'Ada'",
+                    "JOIN", "a pattern such as (a)-[:KNOWS]->(b)");
+
+    /**
+     * A wrong form, by the bracket around it and its last tokens, which end with the invalid one.
+     */
+    private record Habit(String open, Pattern ending, String advice) {
+        Habit(String open, String ending, String advice) {
+            this(open, Pattern.compile(" " + ending + " $"), advice);
+        }
+    }
+
+    private static final int HABIT_TOKENS = 8;
+    private static final List<Habit> HABITS =
+            List.of(
+                    new Habit(
+                            "",
+                            "(MATCH|CREATE|MERGE) \\w+ \\S+",
+                            "Put a node in parentheses, as in (n:Label)"),
+                    new Habit(
+                            "", "\\) - >", "Write a relationship as (a)-->(b) or (a)-[:TYPE]->(b)"),
+                    new Habit("", "NOT", "Put NOT before the condition, as in NOT x IN [1, 2]"),
+                    new Habit(
+                            "",
+                            "RETURN .* WHERE",
+                            "Put WHERE before RETURN, or filter aggregates with WITH … WHERE"),
+                    new Habit(
+                            "",
+                            "[=<>] RETURN \\S+",
+                            "A value is missing before RETURN; in double quotes, a shell removes a $parameter"),
+                    new Habit("(", "IN \\( .* ,", "Put a list in square brackets, as in [1, 2]"),
+                    new Habit(
+                            "{",
+                            "[{,] \\w+ =",
+                            "Write properties with a colon, as in {name: 'Ada'}"));
+
     private static final Set<Integer> OPENING =
             Set.of(Cypher25Lexer.LPAREN, Cypher25Lexer.LBRACKET, Cypher25Lexer.LCURLY);
     private static final Set<Integer> CLOSING =
@@ -94,9 +138,7 @@ final class FirstError extends BaseErrorListener {
         }
         String start =
                 tokens.get(0).getText() + " " + (tokens.size() > 1 ? tokens.get(1).getText() : "");
-        if (text.equalsIgnoreCase("LIKE")) {
-            return "Cypher has no LIKE. Write CONTAINS, STARTS WITH, ENDS WITH, or =~ with a regular expression.";
-        }
+
         if (text.equals(":") && start.equalsIgnoreCase("CREATE INDEX")) {
             return "This is the syntax of Neo4j 3. Write CREATE INDEX FOR (n:Label) ON (n.property).";
         }
@@ -106,21 +148,47 @@ final class FirstError extends BaseErrorListener {
         if (SQL.matcher(Keywords.upper(start)).matches()) {
             return "The query must be Cypher, not SQL. Read with MATCH (n:Label) RETURN n, write with CREATE (:Label {id: 1}), and list the labels with CALL db.labels().";
         }
+        String word = Keywords.upper(text);
+        if (INSTEAD.containsKey(word)) {
+            return "Cypher has no %s. Write %s.".formatted(word, INSTEAD.get(word));
+        }
         String open = unclosed(token, tokens);
         if (token.getType() == Token.EOF) {
             return "The query ends too early." + missing(open, token, tokens);
         }
         String unexpected = "'%s' is not valid here".formatted(shortened(token));
-        if (!open.isEmpty() && KEYWORDS.contains(Keywords.upper(text))) {
+        if (!open.isEmpty() && KEYWORDS.contains(word)) {
             return "%s. Close the '%s' before it.".formatted(unexpected, open);
         }
+        Optional<String> habit = habit(token, tokens, open);
         return SpellingSuggester.word(text, KEYWORDS)
-                .map(word -> "%s; did you mean %s?".formatted(unexpected, word))
-                .orElse(
-                        unexpected
-                                + (before == null
-                                        ? ". A query starts with a clause such as MATCH, CREATE, CALL or RETURN."
-                                        : "."));
+                .filter(similar -> habit.isEmpty() && !similar.equals(word))
+                .map(similar -> "%s; did you mean %s?".formatted(unexpected, similar))
+                .orElse(unexpected + "." + habit.map(" %s."::formatted).orElse(""));
+    }
+
+    /**
+     * What to write instead of a common wrong form.
+     *
+     * @param open the bracket that the token is in; empty if there is none
+     */
+    private static Optional<String> habit(Token token, TokenStream tokens, String open) {
+        int index = token.getTokenIndex();
+        if (index == 0) {
+            return SpellingSuggester.word(token.getText(), KEYWORDS).isPresent()
+                    ? Optional.empty()
+                    : Optional.of(
+                            "A query starts with a clause such as MATCH, CREATE, CALL or RETURN");
+        }
+        // The last tokens up to this one, with a space around each.
+        var near = new StringBuilder(" ");
+        for (int i = Math.max(0, index - HABIT_TOKENS); i <= index; i++) {
+            near.append(Keywords.upper(shortened(tokens.get(i)))).append(' ');
+        }
+        return HABITS.stream()
+                .filter(each -> each.open().equals(open) && each.ending().matcher(near).find())
+                .map(Habit::advice)
+                .findFirst();
     }
 
     private static String missing(String open, Token end, TokenStream tokens) {

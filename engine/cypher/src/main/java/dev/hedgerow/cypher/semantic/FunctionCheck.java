@@ -41,25 +41,22 @@ final class FunctionCheck {
                     List.of("ANY", "BOOLEAN"));
 
     private static final Map<String, String> EQUIVALENTS =
-            Map.of(
-                    "exists",
-                    "IS NOT NULL",
-                    "rels",
-                    "relationships",
-                    "hedgerow.embed",
-                    "CALL hedgerow.embed(text) YIELD vector",
-                    "count_star",
-                    "count(*)",
-                    "list_contains",
-                    "IN",
-                    "to_string",
-                    "toString",
-                    "to_float",
-                    "toFloat",
-                    "to_int64",
-                    "toInteger",
-                    "date_part",
-                    "a component, like x.year");
+            Map.ofEntries(
+                    Map.entry("exists", "IS NOT NULL"),
+                    Map.entry("rels", "relationships"),
+                    Map.entry("hedgerow.embed", "CALL hedgerow.embed(text) YIELD vector"),
+                    Map.entry("count_star", "count(*)"),
+                    Map.entry("list_contains", "IN"),
+                    Map.entry("to_string", "toString"),
+                    Map.entry("to_float", "toFloat"),
+                    Map.entry("to_int64", "toInteger"),
+                    Map.entry("date_part", "a component, like x.year"),
+                    Map.entry("year", "a component, like x.year"),
+                    Map.entry("len", "size"),
+                    Map.entry("now", "datetime"),
+                    Map.entry("concat", "+"),
+                    Map.entry("ifnull", "coalesce"),
+                    Map.entry("substr", "substring"));
 
     private final ExpressionAnalyzer expressions;
 

@@ -195,7 +195,7 @@ public final class QueryAnalyzer {
                 if (!last) {
                     throw CypherError.INVALID_CLAUSE_COMPOSITION.at(
                             projection.position(),
-                            "RETURN or FINISH must be the last clause of a query.");
+                            "RETURN or FINISH must be the last clause of a query. Only ORDER BY, SKIP and LIMIT can follow RETURN, in this order.");
                 }
                 if (projection.all()
                         && projection.items().isEmpty()

@@ -116,7 +116,7 @@ final class Variables {
                                     fix.isEmpty() ? "" : "; " + fix,
                                     fix.endsWith("?")
                                             ? ""
-                                            : ". If it is a string, put it in quotes."));
+                                            : ". If it is a string, put it in quotes; a property needs its variable, as in n.name."));
         }
         return binding.type();
     }

@@ -135,7 +135,8 @@ sealed interface MergeSource {
             if (named.number() == target.into().number()) {
                 throw HedgerowException.of(
                         Failure.INVALID_REQUEST,
-                        "The branch '%s' cannot be merged into itself".formatted(named.name()));
+                        "The branch '%s' cannot be merged into itself: name another target with 'into' (--into)"
+                                .formatted(named.name()));
             }
             Reader top =
                     request.part()

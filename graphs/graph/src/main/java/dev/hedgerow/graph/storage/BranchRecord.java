@@ -307,6 +307,9 @@ public record BranchRecord(
         if (name.equalsIgnoreCase("HEAD")) {
             return ": a branch's name stands for its latest commit, so write main for HEAD, and main~1 for HEAD~1";
         }
+        if (name.matches("(?=.*[0-9])[0-9a-f]{6,40}")) {
+            return ": the ids of commits start with co_, as 'hedgerow log' shows them";
+        }
         if (name.startsWith("origin/")) {
             return ": there are no remote-tracking branches, so write "
                     + name.substring("origin/".length());

@@ -98,6 +98,29 @@ final class NaturalMistakesTest {
             push origin main => hedgerow push GRAPH@BRANCH
             export rail out.csv => --format csv --to DIRECTORY
             stop => Ctrl-C
+            query rail 'MATCH s:Station RETURN s' => in parentheses
+            query rail 'MATCH (a)->(b) RETURN a' => (a)-->(b)
+            query rail 'MATCH (s {id = 1}) RETURN s' => {name: 'Ada'}
+            query rail 'MATCH (s) WHERE s.id IN (1, 2) RETURN s' => square brackets
+            query rail 'MATCH (s) WHERE s.id NOT IN [1] RETURN s' => NOT x IN
+            query rail 'MATCH (s) WHERE s.id BETWEEN 1 AND 2 RETURN s' => 1 <= x <= 9
+            query rail 'MATCH (s) RETURN count(*) AS n HAVING n > 1' => WITH
+            query rail 'MATCH (s) UPDATE s.id = 1' => SET n.name
+            query rail 'MATCH (s) WHERE s.name =  RETURN s' => value is missing before RETURN
+            query rail 'MATCH (s) RETURN s ORDER BY name' => as in n.name
+            query rail 'MATCH (s) RETURN s WHERE s.id = 1' => WHERE before RETURN
+            query rail 'MATCH (s) RETURN s LIMIT 1 ORDER BY s.id' => ORDER BY, SKIP and LIMIT
+            query rail 'RETURN len("a")' => use size
+            query rail 'RETURN 1' --json => -o json
+            merge rail main => --into
+            review merge rail dev => by their numbers
+            pr create => review open
+            undo => $ revert .@main --to main~1 --dry-run
+            revert rail abc1234 => start with co_
+            clone rail copy => hedgerow graph fork GRAPH copy
+            push rail@dev => 'hedgerow clone'
+            export rail --format json => jsonl
+            branch rename rail dev fix => cannot be renamed
             """;
 
     @TempDir private Path folder;
