@@ -73,13 +73,13 @@ public final class ReviewCommands implements PlainCommand.Group {
     int open(
             @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
             @Parameters(paramLabel = "FROM") String from,
-            @Option(names = "--into", paramLabel = "BRANCH", defaultValue = GraphAddress.MAIN)
-                    String into,
+            @Option(names = "--into", paramLabel = "BRANCH") Optional<String> target,
             @Option(
                             names = {"-m", "--message"},
                             paramLabel = "TEXT")
                     Optional<String> message,
             @Option(names = "--title", paramLabel = "TEXT") Optional<String> title) {
+        String into = target.orElse(graphAddress.targetOf(from));
         Review opened =
                 session.server()
                         .call(

@@ -249,16 +249,19 @@ public final class RowCommands {
                             paramLabel = "N",
                             defaultValue = "100")
                     int limit) {
-        // Git's FROM..TO. A branch with two dots in its name needs an explicit TO.
+        GraphClient graph = session.server().graph(graphAddress.graph());
+        // Git's FROM..TO
         boolean isRange = to.isEmpty() && from.matches(".*[^.]\\.\\.[^.].*");
+        if (isRange && isVersion(graph, from)) {
+            throw UsageErrors.of(
+                    "'%s' is ambiguous, because a branch or tag has that name: give FROM and TO as two arguments"
+                            .formatted(from));
+        }
         String[] ends =
                 isRange
                         ? from.split("\\.\\.", 2)
-                        : new String[] {from, to.orElse(GraphAddress.MAIN)};
-        History.Diff diff =
-                session.server()
-                        .graph(graphAddress.graph())
-                        .diff(ends[0], ends[1], Optional.of(limit));
+                        : new String[] {from, to.orElse(graphAddress.targetOf(from))};
+        History.Diff diff = graph.diff(ends[0], ends[1], Optional.of(limit));
         return session.answer(
                 diff,
                 d -> {
@@ -270,6 +273,16 @@ public final class RowCommands {
                             CellFormat.changes(d.counts()) + (d.counted() ? "" : ", and more"));
                     listed(d.changes(), d.counts());
                 });
+    }
+
+    private static boolean isVersion(GraphClient graph, String name) {
+        try {
+            var _ = graph.log(name, Optional.of(1), Optional.empty());
+            return true;
+        } catch (ClientException _) {
+            // The diff reports any failure that is not about the name.
+            return false;
+        }
     }
 
     /** Prints changed rows, and the number of rows that the list lacks. */

@@ -54,7 +54,7 @@ record Advice(List<String> lines) {
                                             .filter(value -> value.matches("[\\w./:-]+"))
                                             .orElse(label.group(1)));
             text.add(
-                    filled.startsWith(COMMAND)
+                    filled.startsWith(COMMAND) && !filled.contains(" --open ")
                             ? "  " + session.command(filled.substring(COMMAND.length()))
                             : filled);
         }

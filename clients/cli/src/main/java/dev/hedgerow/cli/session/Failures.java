@@ -117,10 +117,11 @@ public final class Failures {
             int depth = command.getCommandSpec().qualifiedName().split(" ", -1).length - 1;
             unknown(
                     command,
-                    unmatched.getUnmatched().getFirst(),
+                    UsageErrors.withoutPasswords(unmatched.getUnmatched().getFirst()),
                     words.stream().skip(depth).toList());
         } else {
-            terminal.err().println("hedgerow: " + sentence(exception));
+            terminal.err()
+                    .println("hedgerow: " + UsageErrors.withoutPasswords(sentence(exception)));
             usage(command.getCommandSpec());
         }
         return Failure.Kind.WRONG_USE.exitCode();
@@ -278,10 +279,7 @@ public final class Failures {
         return command.args().stream()
                 .filter(each -> HelpText.name(each).split("[\\[@]", 2)[0].equals(label))
                 .findFirst()
-                .flatMap(each ->
-                        each.originalStringValues().stream()
-                                .findFirst()
-                                .or(() -> Optional.ofNullable(each.defaultValue())))
+                .flatMap(each -> each.originalStringValues().stream().findFirst())
                 .map(value -> label.equals("GRAPH") ? value.split("@", 2)[0] : value);
     }
 

@@ -337,17 +337,29 @@ public final class Session {
     }
 
     /**
-     * A command for the user that runs as printed, also on the directory of {@code --open}.
+     * A command for the user that runs as printed, on the same server or directory.
      *
      * @param arguments shell words, for example {@code review show memory 1}
      */
     public String command(String arguments) {
-        return ShellWords.command(arguments, options.open.map(this::absolute));
+        String server =
+                options.url
+                                .map(url ->
+                                        " --url "
+                                                + ShellWords.quoted(
+                                                        UsageErrors.withoutPasswords(url)))
+                                .orElse("")
+                        + options.data
+                                .map(data -> " --data " + ShellWords.quoted(data.toString()))
+                                .orElse("");
+        return ShellWords.command(arguments + server, options.open.map(this::absolute));
     }
 
     /** {@link #command} within a sentence, in quotes that differ from those of the directory. */
     public String quotedCommand(String arguments) {
-        return (options.open.isPresent() ? "`%s`" : "'%s'").formatted(command(arguments));
+        String command = command(arguments);
+        return (options.open.isPresent() || command.contains("'") ? "`%s`" : "'%s'")
+                .formatted(command);
     }
 
     /**

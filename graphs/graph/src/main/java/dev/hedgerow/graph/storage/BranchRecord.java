@@ -305,7 +305,7 @@ public record BranchRecord(
     /** Git's notations are valid names here, so only a missing branch reveals them. */
     private static String gitEquivalent(String name) {
         if (name.equalsIgnoreCase("HEAD")) {
-            return ": a branch's name stands for its latest commit, so write main for HEAD, and main~1 for HEAD~1";
+            return ": a branch's name stands for its latest commit, so write the name of your branch for HEAD (on main, main~1 for HEAD~1)";
         }
         if (name.matches("(?=.*[0-9])[0-9a-f]{6,40}")) {
             return ": the ids of commits start with co_, as 'hedgerow log' shows them";

@@ -77,7 +77,7 @@ final class NaturalMistakesTest {
             status rail => $ graph show rail
             log rail dev => Usage: hedgerow log GRAPH[@VIEW] => hedgerow log shop@cleanup
             log rail@main..dev => 'hedgerow diff GRAPH main dev'
-            diff rail HEAD~1 => main~1 for HEAD~1
+            diff rail HEAD~1 => write the name of your branch for HEAD => main~1 for HEAD~1
             diff rail main^ => write ~1 instead of ^
             branch trial => $ branch create . trial => $ branch list .
             branch -D trial => $ branch delete . trial --yes
@@ -85,6 +85,10 @@ final class NaturalMistakesTest {
             tag v1 => $ tag create . v1 => $ tag list .
             schema rail => $ schema show rail
             review create rail dev => hedgerow review open shop
+            graph drop notes --url http://db.example:7420 => graph delete notes --url 'http://db.example:7420'
+            start --data DIR/other => hedgerow up --data 'DIR/other'
+            source add postgresql://ada:s3cret@db/shop => 'postgresql://ada:***@db/shop'
+            import DIR/lines.csv jdbc:mysql://db/shop?password=s3cret&user=ada => ?password=***&user=ada'
             graphs => $ graph list
             version => $ --version
             create branch rail fix => did you mean 'branch create'? => hedgerow branch create shop
@@ -148,6 +152,12 @@ final class NaturalMistakesTest {
                     .contains(") into child (");
             assertThat(run(server, "merge . dev --dry-run", "rail@dev", true))
                     .contains(") into main (");
+            assertThat(run(server, "diff . main", "rail@dev", true)).contains("1 Station inserted");
+            run(server, "branch create rail old", true);
+            assertThat(run(server, "review open . dev -o json", "rail@old", true))
+                    .containsPattern("\"into\" ?: ?\"old\"");
+            run(server, "branch create rail dev..dev --from dev", true);
+            assertThat(run(server, "diff rail dev..dev", false)).contains("ambiguous");
         } finally {
             for (String schema : List.of("rail.pg", "stations.pg", "lines.pg", "trains.pg")) {
                 Files.deleteIfExists(Path.of(schema));
