@@ -148,6 +148,10 @@ public class ServerProcess implements AutoCloseable {
                 new ProcessBuilder(command)
                         .redirectErrorStream(true)
                         .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
+        // The user's settings are for another server: they can name its cluster or its archive.
+        builder.environment()
+                .keySet()
+                .removeIf(name -> name.matches("HEDGEROW_(?!HEAP$|JAVA_OPTS$).*"));
         builder.environment().putAll(environment);
         try {
             Files.createDirectories(log.toAbsolutePath().resolveSibling(""));

@@ -20,10 +20,11 @@ import org.junit.jupiter.api.io.TempDir;
 final class SingleServerDemoTest {
     @TempDir Path folder;
 
+    /** Runs the demo with a setting that is meant for another server, and fails any start. */
     private PackagedCommand.Result demo(Path temporary, String javaOptions) {
         String options = PackagedServer.javaOptions("-Djava.io.tmpdir=" + temporary + javaOptions);
         return new PackagedCommand(PackagedServer.distribution(), folder)
-                .run(Map.of("HEDGEROW_JAVA_OPTS", options), "demo");
+                .run(Map.of("HEDGEROW_JAVA_OPTS", options, "HEDGEROW_BIND", "192.0.2.1"), "demo");
     }
 
     /** The processes of a demo, which all have its temporary directory among their arguments. */
@@ -55,6 +56,32 @@ final class SingleServerDemoTest {
                         "The demo has stopped");
         assertThat(processes(temporary)).isEmpty();
         assertThat(temporary).isEmptyDirectory();
+    }
+
+    @Test
+    void terminatedDemoLeavesNothing() throws IOException {
+        Path temporary = Files.createDirectory(folder.resolve("tmp"));
+        var builder =
+                new ProcessBuilder(
+                                PackagedServer.distribution().resolve("bin/hedgerow").toString(),
+                                "demo")
+                        .redirectErrorStream(true);
+        builder.environment()
+                .put(
+                        "HEDGEROW_JAVA_OPTS",
+                        PackagedServer.javaOptions("-Djava.io.tmpdir=" + temporary));
+        Process demo = builder.start();
+        try (var output = demo.inputReader()) {
+            assertThat(output.readLine()).contains("A server started");
+            demo.toHandle().destroy();
+            assertThat(output.lines()).noneMatch(line -> line.contains("The demo failed"));
+            var _ = demo.onExit().join();
+
+            assertThat(processes(temporary)).isEmpty();
+            assertThat(temporary).isEmptyDirectory();
+        } finally {
+            processes(temporary).forEach(ProcessHandle::destroyForcibly);
+        }
     }
 
     @Test

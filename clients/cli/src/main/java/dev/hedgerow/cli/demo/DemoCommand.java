@@ -15,6 +15,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -92,6 +94,14 @@ public final class DemoCommand {
                             new DemoCluster(demoOutput, launcher, folder, port, environment);
                     default -> single;
                 };
+        var isPlaying = new AtomicBoolean(true);
+        Runtime.getRuntime()
+                .addShutdownHook(
+                        new Thread(() -> {
+                            if (isPlaying.getAndSet(false)) {
+                                abandon(folder);
+                            }
+                        }));
         boolean keepRunning = false;
         try {
             HedgerowClient client = servers.start();
@@ -109,6 +119,10 @@ public final class DemoCommand {
             if (!keepRunning) {
                 servers.stop();
             }
+            if (!isPlaying.getAndSet(false)) {
+                // The JVM is about to halt, and the loss of its servers is no failure to report.
+                var _ = new CompletableFuture<>().join();
+            }
         }
         terminal.out().println();
         if (keepRunning) {
@@ -120,6 +134,18 @@ public final class DemoCommand {
         }
         demoOutput.line(
                 "The demo has stopped its servers. In a terminal, 'hedgerow demo' ends at its console.");
+    }
+
+    /** Cleans up after a signal. Only SIGKILL also ends a server that the demo has frozen. */
+    private void abandon(Path folder) {
+        List<ProcessHandle> started = ProcessHandle.current().descendants().toList();
+        started.forEach(ProcessHandle::destroyForcibly);
+        started.forEach(each -> {
+            var _ = each.onExit().join();
+        });
+        if (options.data.isEmpty()) {
+            DurableFiles.delete(folder);
+        }
     }
 
     private Path folder() throws IOException {

@@ -5,6 +5,7 @@ import dev.hedgerow.api.Query;
 import dev.hedgerow.api.SourceEndpoints;
 import dev.hedgerow.cli.terminal.TextFormat;
 import dev.hedgerow.kernel.Environment;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -60,9 +61,11 @@ record SourceScript(DemoOutput out, SingleServer server, Flights flights, Enviro
         out.step(
                 "The file grows, and its writer says so: the graph is reported stale",
                 () -> {
+                    DemoOutput.require(!warnsReaders(), "the graph must be fresh at first");
                     shell.write(FILE, flights.text(Flights.AIRPORTS));
                     shell.runBriefly(4, "source", "touch", GRAPH);
                     var _ = shell.run("query", GRAPH, COUNT);
+                    DemoOutput.require(warnsReaders(), "the graph must be reported stale");
                 });
         out.step(
                 "It is rebuilt beside the release, which only the lock's holder can swap",
@@ -86,5 +89,14 @@ record SourceScript(DemoOutput out, SingleServer server, Flights flights, Enviro
                     var _ = shell.run("release", "lock", "release", GRAPH, lock);
                     var _ = shell.run("query", GRAPH, COUNT);
                 });
+    }
+
+    private boolean warnsReaders() {
+        return !server.client()
+                .graph(GRAPH)
+                .query(Query.of(COUNT))
+                .warnings()
+                .orElse(List.of())
+                .isEmpty();
     }
 }
