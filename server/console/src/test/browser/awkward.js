@@ -321,6 +321,14 @@ await step("the legend colours and sizes by a property from the keyboard, and ex
     await checkAccessibility("grid");
 });
 
+await step("a JSON property with a member named $point is not a coordinate", async () => {
+    await api("POST", "/v1/graphs", { name: "notes", schema: "node Note { id: I64 @key  body: Json }" });
+    const cypher = "UNWIND [1, 2] AS id CREATE (:Note {id: id, body: {`$point`: id, more: true}})";
+    await api("POST", "/v1/graphs/notes/query", { cypher });
+    await page.goto(link(`/g/notes/query#q=${encodeURIComponent("MATCH (n) RETURN n")}`));
+    await drawn("2 nodes");
+});
+
 await step("no label of a schema diagram overlaps another or a type", async () => {
     const types = ["A", "B", "C", "D"];
     const edges = types.flatMap((a) =>

@@ -81,7 +81,10 @@ function projected(longitude: number, latitude: number): Point | undefined {
 
 /** From the first point among the properties, or else from a latitude and a longitude. North is at the top. */
 export function placeOf({ properties }: Entity): Point | undefined {
-    const point = Object.values(properties).find((each) => (each as { $point?: Json } | null)?.$point);
+    // a JSON value can have a member of that name too, but not as its only one
+    const point = Object.values(properties).find(
+        (each) => cell(each).kind === "other" && Object.hasOwn(each as object, "$point"),
+    );
     if (point) {
         const [srid, x, y] = (point as { $point: Json[] }).$point.map(numberOf) as [number, number, number];
         return GEOGRAPHIC_SRIDS.includes(srid) ? projected(x, y) : Number.isFinite(x + y) ? { x, y: -y } : undefined;
