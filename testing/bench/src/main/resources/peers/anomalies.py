@@ -319,6 +319,10 @@ def refuses_in_sequence(system, case):
 def judge(system, setting, case):
     """The outcome of a case, and the evidence for it."""
     system.begin(setting)
+    base, alone = observe(system), system.branch("alone")
+    write(system, alone, case.second), system.merge(alone)
+    assert observe(system) != base, "the second change must merge on its own, or its refusal proves nothing"
+    system.begin(setting)
     base, first, second = observe(system), system.branch("first"), system.branch("second")
     write(system, first, case.first), write(system, second, case.second)
     system.merge(first)
@@ -331,6 +335,8 @@ def judge(system, setting, case):
         return "false conflict" if case.compatible else "refused", str(refusal)
     after = observe(system)
     outcome = BROKE if is_malformed(after) else "merged correctly" if case.holds(after) else case.damage
+    if outcome == "merged correctly" and case.damage == BROKE and not case.compatible:
+        outcome = LOST  # the invariant can hold only without one of the changes
     if outcome == BROKE and setting.startswith("strict") and not refuses_in_sequence(system, case):
         assert not system.has_rules, f"the rule for '{case.name}' is not active"
         outcome = "cannot be expressed"
