@@ -96,9 +96,22 @@ public final class Main {
         }
     }
 
-    private static void up(List<String> flags, Environment world) {
+    /**
+     * Runs a server. After a failed start, its background threads have ended: one that links a
+     * lambda while the exiting JVM writes its class archive crashes JDK 25.
+     */
+    static void up(List<String> flags, Environment world) {
         // Neither the start nor the first query has to wait for the grammar.
-        var _ = world.threads().start("grammar", () -> new Cypher(world).loadGrammar());
+        Task<?> grammar =
+                Task.start(world.threads(), "grammar", () -> new Cypher(world).loadGrammar());
+        try {
+            configureAndRun(flags, world);
+        } finally {
+            grammar.join();
+        }
+    }
+
+    private static void configureAndRun(List<String> flags, Environment world) {
         Optional<ManagedStart> managed = ManagedStart.of(flags, System.getenv());
         ServerConfiguration given =
                 managed.map(start -> start.configuration(flags))
@@ -154,12 +167,16 @@ public final class Main {
                             Limits.DEFAULT,
                             hosts(configuration),
                             managed.map(_ -> configuration.data()));
-            new Main(
-                            configuration,
-                            managed,
-                            files,
-                            new Server(configuration, files, settings, machine))
-                    .serve(library);
+            try {
+                new Main(
+                                configuration,
+                                managed,
+                                files,
+                                new Server(configuration, files, settings, machine))
+                        .serve(library);
+            } finally {
+                library.join();
+            }
         }
     }
 
