@@ -17,6 +17,7 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -168,7 +169,9 @@ public final class BranchCommands {
         if (withForks) {
             return deleteTree(calls(graphAddress), name, yes);
         }
-        if (!yes && !Confirmation.given(session, name, "the commits that no fork shares")) {
+        if (!yes
+                && !isConfirmed(
+                        calls(graphAddress), name, _ -> "the commits that no fork shares")) {
             return 1;
         }
         return session.answer(
@@ -179,12 +182,17 @@ public final class BranchCommands {
                                         .formatted(name, b.graph(), b.commit())));
     }
 
+    /** Does not ask about a missing branch or main, which the server refuses to delete. */
+    private boolean isConfirmed(GraphClient graph, String name, IntFunction<String> lossByForks)
+            throws IOException {
+        int forks = graph.branchTree(name).branches().getFirst().descendants();
+        return name.equals(GraphAddress.MAIN)
+                || Confirmation.given(session, name, lossByForks.apply(forks));
+    }
+
     private int deleteTree(GraphClient graph, String name, boolean yes) throws IOException {
-        if (!yes) {
-            int forks = graph.branchTree(name).branches().getFirst().descendants();
-            if (!Confirmation.given(session, name, "its " + TextFormat.plural(forks, "fork"))) {
-                return 1;
-            }
+        if (!yes && !isConfirmed(graph, name, forks -> "its " + TextFormat.plural(forks, "fork"))) {
+            return 1;
         }
         return session.answer(
                 graph.deleteBranchTree(name),

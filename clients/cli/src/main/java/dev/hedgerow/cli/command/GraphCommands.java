@@ -366,6 +366,10 @@ public final class GraphCommands implements PlainCommand.Group {
             @Option(names = "--purge") boolean purge,
             @Option(names = "--yes") boolean yes)
             throws IOException {
+        if (!yes && !purge) {
+            // A misspelt name fails before the question. A purge can name a deleted graph.
+            var _ = session.server().graph(name).show();
+        }
         if (!yes
                 && !Confirmation.given(
                         session,

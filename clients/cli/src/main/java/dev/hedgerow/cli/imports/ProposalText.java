@@ -228,7 +228,7 @@ final class ProposalText {
                 + ": "
                 + switch (problem.kind()) {
                     case REPEATED_KEY ->
-                            "%s with the %s of another row, such as %s; the last row counts, or the first with --repeated first"
+                            "%s with the %s of another row, such as %s; if their values differ, --repeated first or last says which row counts"
                                     .formatted(rows, column, examples);
                     case CREATED_NODE ->
                             "%s with a %s that matches no %s, such as %s; %s (--missing skip leaves these references out)"

@@ -13,8 +13,9 @@ import picocli.CommandLine.Model.CommandSpec;
  *
  * <p>An entry starts with {@code #} and its triggers. A trigger is a command, or {@code *} for any,
  * and then a word that the command does not accept, {@code *} for any such word that is not an
- * option, or {@code !} and an error's code or reason. Indented lines are commands to paste, in
- * which {@code {LABEL}} stands for an argument of the user, or an entry of the error's context.
+ * option, or {@code !} and an error's code, reason or Cypher detail. Indented lines are commands to
+ * paste, in which {@code {LABEL}} stands for an argument of the user, or an entry of the error's
+ * context.
  */
 record Advice(List<String> lines) {
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{([\\w-]+)}");

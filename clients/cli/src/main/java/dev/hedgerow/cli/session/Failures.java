@@ -257,7 +257,9 @@ public final class Failures {
     }
 
     private void advise(FailureReport report, CommandSpec command) {
-        Stream.concat(report.context().keySet().stream(), Stream.of(report.code()))
+        Stream.concat(
+                        report.context().keySet().stream(),
+                        Stream.of(report.context().get("detail"), report.code()))
                 .flatMap(trigger -> Advice.find(command, "!" + trigger).stream())
                 .limit(1)
                 .flatMap(advice ->

@@ -61,7 +61,7 @@ record BlameResource(Engine engine, Authorizer authorizer) {
         boolean isEdge = request.from().isPresent();
         if (isEdge != request.to().isPresent() || (!isEdge && request.key().isEmpty())) {
             throw Call.invalid(
-                    "Blame needs a type and then the key of a node, or a type with both 'from' and 'to' of a relationship; got only the type '%.100s'"
+                    "Blame needs a type and then the key or caption of a node, such as Customer Ada, or a type with both 'from' and 'to' of a relationship; got only the type '%.100s'"
                             .formatted(request.type()));
         }
         String address = graph.entry().name() + "@" + at;
@@ -107,10 +107,13 @@ record BlameResource(Engine engine, Authorizer authorizer) {
                     .orElseThrow(() ->
                             HedgerowException.of(
                                     Failure.ENTITY_NOT_FOUND,
-                                    "There is no %s in %s: no node has this key or caption"
+                                    "There is no %s in %s: no node has this key or caption. %s"
                                             .formatted(
                                                     RowResource.nodeKey(type, text, view.schema()),
-                                                    address)));
+                                                    address,
+                                                    view.schema().isOpen()
+                                                            ? "In an open graph, give a node's name as a diff shows it, or its elementId()"
+                                                            : "Find its key with a query")));
         }
     }
 

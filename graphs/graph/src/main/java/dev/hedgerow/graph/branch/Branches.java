@@ -230,7 +230,7 @@ public final class Branches {
         if (parent.number() == BranchRecord.MAIN) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
-                    "The branch main cannot be deleted: delete the graph instead");
+                    "The branch main cannot be deleted: delete the graph instead, with 'hedgerow graph delete'");
         }
         var children = new ArrayList<BranchRecord>();
         for (Entry entry :

@@ -136,7 +136,7 @@ public final class ConfigurationReader {
                         new Violation(
                                 flag,
                                 "unexpected argument",
-                                "write settings as in --port 7420; the server always runs in the foreground"));
+                                "write settings as in --port 7420; for the background, end the command with &"));
                 continue;
             }
             int equals = flag.indexOf('=');

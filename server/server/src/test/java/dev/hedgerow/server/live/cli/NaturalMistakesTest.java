@@ -102,6 +102,13 @@ final class NaturalMistakesTest {
             push origin main => hedgerow push GRAPH@BRANCH
             export rail out.csv => --format csv --to DIRECTORY
             stop => Ctrl-C
+            branch delete rail main => main cannot be deleted
+            branch delete rail dve => no branch 'dve' => $ branch list rail
+            graph delete rial => did you mean `rail`?
+            query rail 'RETURN $name' => -p NAME=VALUE
+            query rail 'RETURN $name' --param name=1 => -p NAME=VALUE
+            query rail 'CREATE (:Station {id: 9})' --token WRITER => branch create rail NAME
+            blame rail Bern => key or caption
             query rail 'MATCH s:Station RETURN s' => in parentheses
             query rail 'MATCH (a)->(b) RETURN a' => (a)-->(b)
             query rail 'MATCH (s {id = 1}) RETURN s' => {name: 'Ada'}
