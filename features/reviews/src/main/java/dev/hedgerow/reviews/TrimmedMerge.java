@@ -68,6 +68,7 @@ final class TrimmedMerge {
      */
     List<EntityKey> verify(Set<EntityKey> keys, Runnable complete) {
         while (true) {
+            keys.addAll(newRelationshipsOf(keys));
             complete.run();
             var remaining = new HashSet<EntityKey>();
             var unread = new AtomicReference<Optional<Change>>(Optional.empty());
@@ -123,6 +124,16 @@ final class TrimmedMerge {
         return read(change.key())
                 .filter(old -> old.before().equals(now.before()) && old.after().equals(now.after()))
                 .isPresent();
+    }
+
+    /** A node that a resolution restores is new to the target, although the merge base has it. */
+    private List<EntityKey> newRelationshipsOf(Set<EntityKey> keys) {
+        return rows.values().stream()
+                .filter(row ->
+                        row.kind() == Change.Kind.INSERTED
+                                && endsWithTheSameFate(row.key()).anyMatch(keys::contains))
+                .map(Row::key)
+                .toList();
     }
 
     /** The resolution of a node's conflict also restores or deletes its relationships. */

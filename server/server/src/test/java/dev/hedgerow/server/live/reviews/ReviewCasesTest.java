@@ -105,17 +105,28 @@ final class ReviewCasesTest {
     @EnumSource
     void relationshipOfARestoredNodeIsLeftOutWithThatNode(Kind kind) {
         var review = new Case(create(kind), kind, Edit.DELETE_A, List.of(Edit.SET_A), "theirs");
-        String edge =
-                review.rows.keySet().stream()
-                        .filter(id -> review.rows.getOrDefault(id, "").contains("-R->"))
-                        .findFirst()
-                        .orElseThrow();
 
-        assertThat(review.leaveOut(edge)).isTrue();
+        assertThat(review.leaveOut(review.idOf("-R->"))).isTrue();
         review.merge();
 
         assertThat(review.graph.column("main", "MATCH (n:P) RETURN n.name"))
                 .containsExactly("b" + review.number);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"TYPED", "OPEN"})
+    void newRelationshipOfARestoredNodeDependsOnThatNode(Kind kind) {
+        var review =
+                new Case(
+                        create(kind),
+                        kind,
+                        Edit.DELETE_A,
+                        List.of(Edit.SET_A, Edit.ADD_R),
+                        "theirs");
+
+        assertThat(review.leaveOut(review.idOf("insert node"))).isTrue();
+
+        assertThat(review.rows).isEmpty();
     }
 
     @Test
@@ -329,6 +340,14 @@ final class ReviewCasesTest {
                                                     row.path("before"),
                                                     row.path("data"))));
             return texts;
+        }
+
+        /** The first row whose text has this part. */
+        String idOf(String part) {
+            return rows.keySet().stream()
+                    .filter(id -> rows.getOrDefault(id, "").contains(part))
+                    .findFirst()
+                    .orElseThrow();
         }
 
         /** Returns false if the server refuses, which must change nothing. */
