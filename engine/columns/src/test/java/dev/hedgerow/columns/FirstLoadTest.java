@@ -477,6 +477,18 @@ final class FirstLoadTest {
         return side.load(files, LoadRequest.Mode.MERGE, (_, _) -> {});
     }
 
+    /**
+     * A member ends the loads of its earlier process in the background, because it needs a leader.
+     */
+    private static Object loadWhenUnlocked(Side side, Files files) {
+        var deadline = SYSTEM.clock().deadline(Duration.ofSeconds(30));
+        Object outcome;
+        do {
+            outcome = load(side, files);
+        } while (outcome.toString().startsWith("LOCKED") && !deadline.passed(SYSTEM.clock()));
+        return outcome;
+    }
+
     /** Only an import of 1,000 rows is written without a baseline. */
     private Files files(Way way) {
         return files(way.isImport() ? 208 : 32);
@@ -556,7 +568,9 @@ final class FirstLoadTest {
                                         }
                                         assertThat(stopped).isInstanceOf(String.class);
                                         assertThat(side.stored()).isEmpty();
-                                        return load(side, files);
+                                        return crashes && TestStores.isReplicated()
+                                                ? loadWhenUnlocked(side, files)
+                                                : load(side, files);
                                     }))
                     .isEqualTo(1);
         }
