@@ -187,11 +187,11 @@ class MainTest {
                  "rows": [["x", 1], [null, 22]], "truncated": false, "statistics": {"rows": 2}}\
                 """);
 
-        assertThat(run("query", "g@closing", "RETURN 1", "-p", "n=3", "-p", "s=t")).isZero();
+        assertThat(run("query", "g@closing", "RETURN $s, $n", "-p", "n=3", "-p", "s=t")).isZero();
         assertThat(out()).startsWith("a   n\nx   1\n   22\n2 rows at co_1");
         assertThat(server.asked().getLast())
                 .startsWith(
-                        "POST /v1/graphs/g/query?values=typed {\"cypher\":\"RETURN 1\",\"parameters\":"
+                        "POST /v1/graphs/g/query?values=typed {\"cypher\":\"RETURN $s, $n\",\"parameters\":"
                                 + "{\"n\":3,\"s\":\"t\"},\"at\":\"closing\",\"id\":\"");
         server.forget();
         assertThat(run("query", "g", "RETURN 1", "-o", "json")).isZero();
@@ -317,15 +317,21 @@ class MainTest {
     @Test
     void deletingAGraphWithoutATerminalWantsYes() {
         assertThat(run("graph", "delete", "g")).isEqualTo(2);
-        assertThat(server.asked()).isEmpty();
+        assertThat(server.asked()).containsExactly("GET /v1/graphs/g ");
         assertThat(err()).contains("--yes");
     }
 
     /** The commits of a deleted branch cannot be read again. */
     @Test
     void deletingABranchWithoutATerminalWantsYes() {
+        server.answers(
+                """
+                {"graph": "g", "branches":
+                  [{"name": "dev", "protected": false, "descendants": 0, "depth": 0, "indent": 0}]}\
+                """);
+
         assertThat(run("branch", "delete", "g", "dev")).isEqualTo(2);
-        assertThat(server.asked()).isEmpty();
+        assertThat(server.asked()).singleElement().asString().startsWith("GET ");
         assertThat(err()).contains("This deletes dev and the commits that no fork shares", "--yes");
         assertThat(run("branch", "delete", "g", "dev", "--yes")).isZero();
     }
