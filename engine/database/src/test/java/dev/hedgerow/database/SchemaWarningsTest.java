@@ -201,7 +201,7 @@ final class SchemaWarningsTest {
                     (r:Race) WHERE null <> r.rain ; r.rain IS NOT NULL
                     """)
     void comparisonWithNullNamesTheTestForNull(String pattern, String test) {
-        Session open = db.createGraph("null" + Math.abs(pattern.hashCode()));
+        Session open = db.createGraph("null" + Integer.toHexString(pattern.hashCode()));
         open.run("CREATE (:Race {rain: 1}), (:Race)");
         Result result = open.run("MATCH " + pattern + " RETURN r");
 
