@@ -67,7 +67,7 @@ record Approvals(Core core) {
         if (principal.kind() != Principal.Kind.PERSON) {
             throw HedgerowException.of(
                     Failure.FORBIDDEN,
-                    "The token of %s may not approve: sign in as a user, with 'hedgerow auth login'"
+                    "The token of %s may not approve: sign in as a user, with 'hedgerow auth login URL --user NAME'. An administrator adds users with 'hedgerow auth user create NAME'"
                             .formatted(user));
         }
         if (MergeRules.isAuthor(user, graph, review)) {

@@ -65,11 +65,18 @@ public final class CheckCommands {
                         replaced.flatMap(StoredQuery::types),
                         Optional.of(watch ? "watched" : CHECK),
                         replaced.flatMap(StoredQuery::description));
-        return StoredCommands.printCommit(
-                session,
-                "Saved " + name,
-                address,
-                graph.storedQueries().add(address.branch(), name, query));
+        StoredQuery.Page saved = graph.storedQueries().add(address.branch(), name, query);
+        int shown = StoredCommands.printCommit(session, "Saved " + name, address, saved);
+        if (!watch && !session.json()) {
+            // SQL's CHECK states what must hold, so a first check is often the wrong way round.
+            Outcome outcome = outcome(graph, name, saved.commit());
+            if (!outcome.passed()) {
+                print(List.of(outcome));
+                session.print(
+                        "A check must return the rows that violate its rule, and passes if there are none. 'check add' replaces its query.");
+            }
+        }
+        return shown;
     }
 
     @Command(name = "list")
@@ -92,7 +99,7 @@ public final class CheckCommands {
         var outcomes = new ArrayList<Outcome>();
         for (StoredQuery check : saved.queries()) {
             if (check.kind().equals(CHECK)) {
-                outcomes.add(outcome(graph, check, saved.commit()));
+                outcomes.add(outcome(graph, check.name(), saved.commit()));
             }
         }
         int shown = session.answer(outcomes, this::print);
@@ -100,7 +107,7 @@ public final class CheckCommands {
         return passed ? shown : Failure.CHECK_FAILED.kind().exitCode();
     }
 
-    private static Outcome outcome(GraphClient graph, StoredQuery check, String commit) {
+    private static Outcome outcome(GraphClient graph, String name, String commit) {
         var run =
                 new StoredQuery.RunStoredQuery(
                         Optional.empty(),
@@ -113,11 +120,11 @@ public final class CheckCommands {
                         Optional.empty(),
                         Optional.empty());
         try {
-            QueryResult result = graph.storedQueries().run(check.name(), run);
+            QueryResult result = graph.storedQueries().run(name, run);
             return new Outcome(
-                    check.name(), result.rows().isEmpty(), Optional.of(result), Optional.empty());
+                    name, result.rows().isEmpty(), Optional.of(result), Optional.empty());
         } catch (ClientException e) {
-            return new Outcome(check.name(), false, Optional.empty(), Optional.of(e.detail()));
+            return new Outcome(name, false, Optional.empty(), Optional.of(e.detail()));
         }
     }
 

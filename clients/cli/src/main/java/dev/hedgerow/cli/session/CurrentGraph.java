@@ -70,6 +70,17 @@ public final class CurrentGraph {
         return Platform.home(environment).resolve(".hedgerow/graph");
     }
 
+    /** The current branch, if the address names its graph alone and so means main instead. */
+    Optional<GraphAddress> bypassedBy(GraphAddress given) {
+        if (given.at().isPresent()) {
+            return Optional.empty();
+        }
+        return address()
+                .filter(current -> current.startsWith(given.graph() + "@"))
+                .map(GraphAddress::parse)
+                .filter(current -> !current.branch().equals(GraphAddress.MAIN));
+    }
+
     /** The view with {@code .} replaced by the current graph. */
     GraphAddress resolved(GraphAddress graphAddress) {
         if (!graphAddress.graph().equals(SIGN)) {

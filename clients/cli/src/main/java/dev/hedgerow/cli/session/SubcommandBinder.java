@@ -96,11 +96,25 @@ public final class SubcommandBinder {
                                     .formatted(address.branch()));
             case String number when argument.paramLabel().equals("REVIEW") ->
                     number.replaceFirst("^#", "");
-            case GraphAddress graphAddress -> currentGraph.resolved(graphAddress);
+            case GraphAddress graphAddress -> {
+                if (argument.paramLabel().contains("[@") && !session.json()) {
+                    currentGraph.bypassedBy(graphAddress).ifPresent(this::warnOfMain);
+                }
+                yield currentGraph.resolved(graphAddress);
+            }
             case Optional<?> some when some.orElse(null) instanceof GraphAddress graphAddress ->
                     Optional.of(currentGraph.resolved(graphAddress));
             case null, default -> value;
         };
+    }
+
+    /** After Git's checkout, a user expects the current branch in every command. */
+    private void warnOfMain(GraphAddress current) {
+        session.terminal()
+                .err()
+                .println(
+                        "hedgerow: %1$s means %1$s@main. For the current branch, write . or %2$s"
+                                .formatted(current.graph(), current));
     }
 
     /** A mixin is one argument for all its options. Mixins are the last parameters of a method. */

@@ -125,6 +125,7 @@ final class NaturalMistakesTest {
             query rail 'RETURN 1' --json => -o json
             merge rail main => --into
             review merge rail dev => by their numbers
+            review approve rail 1 => auth login URL --user NAME => auth user create NAME
             pr create => review open
             undo => $ revert .@main --to main~1 --dry-run
             revert rail abc1234 => start with co_
@@ -169,6 +170,35 @@ final class NaturalMistakesTest {
             for (String schema : List.of("rail.pg", "stations.pg", "lines.pg", "trains.pg")) {
                 Files.deleteIfExists(Path.of(schema));
             }
+        }
+    }
+
+    @Test
+    void graphWithoutItsCurrentBranchIsSaidToMeanMain() throws IOException {
+        try (var server = new LiveServer(folder.resolve("server"))) {
+            run(server, "graph create rail", true);
+            run(server, "branch create rail fix", true);
+
+            assertThat(run(server, "query rail 'CREATE (:Station)'", "rail@fix", true))
+                    .contains("rail means rail@main", "write . or rail@fix");
+            for (String line :
+                    List.of("log .", "log rail@main", "log rail -o json", "branch list rail")) {
+                assertThat(run(server, line, "rail@fix", true)).doesNotContain("means");
+            }
+            assertThat(run(server, "log rail", "rail@main", true)).doesNotContain("means");
+        }
+    }
+
+    @Test
+    void checkThatReturnsTheValidRowsIsShownToFailWhenItIsAdded() throws IOException {
+        try (var server = new LiveServer(folder.resolve("server"))) {
+            run(server, "graph create rail", true);
+            run(server, "query rail 'CREATE (:Station {name: \"Bern\", tracks: 9})'", true);
+            String add = "check add rail tracks 'MATCH (s) WHERE s.tracks %s 0 RETURN s.name'";
+
+            assertThat(run(server, add.formatted(">"), true))
+                    .containsSubsequence("Saved", "FAILED  tracks", "Bern", "rows that violate");
+            assertThat(run(server, add.formatted("<="), true)).hasLineCount(1);
         }
     }
 
