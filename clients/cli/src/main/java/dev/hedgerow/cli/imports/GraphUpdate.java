@@ -49,7 +49,11 @@ record GraphUpdate(ImportContext context, GraphImport upload, ImportResult propo
     private void print(LoadedImport loaded, boolean isPreview) {
         Session session = context.session();
         WriteResult written = loaded.written();
-        if (!steps(loaded).isEmpty() && (isPreview || context.rules().yes())) {
+        boolean isFirstReport = isPreview || context.rules().yes();
+        if (isFirstReport && !context.rules().merge().sync) {
+            session.paragraph("Imported rows that these files lack stay; --sync deletes them.");
+        }
+        if (isFirstReport && !steps(loaded).isEmpty()) {
             session.paragraph("The schema changes:");
             steps(loaded).forEach(step -> session.print("  " + step));
         }

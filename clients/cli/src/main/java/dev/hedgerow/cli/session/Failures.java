@@ -101,6 +101,11 @@ public final class Failures {
         }
         CommandLine root = root(command);
         List<String> words = operands(root, arguments);
+        // An unknown option comes first, because the missing argument would not make it valid.
+        List<String> unmatched =
+                exception instanceof UnmatchedArgumentException unknown
+                        ? unknown.getUnmatched()
+                        : command.getUnmatchedArguments();
         // Picocli continues after an unknown command: 'hlep load' lacks the arguments of 'load'.
         if (!words.isEmpty() && !root.getSubcommands().containsKey(words.getFirst())) {
             Optional<CommandSpec> swapped = swapped(root, words);
@@ -113,11 +118,11 @@ public final class Failures {
             } else {
                 unknown(root, words.getFirst(), words);
             }
-        } else if (exception instanceof UnmatchedArgumentException unmatched) {
+        } else if (!unmatched.isEmpty()) {
             int depth = command.getCommandSpec().qualifiedName().split(" ", -1).length - 1;
             unknown(
                     command,
-                    UsageErrors.withoutPasswords(unmatched.getUnmatched().getFirst()),
+                    UsageErrors.withoutPasswords(unmatched.getFirst()),
                     words.stream().skip(depth).toList());
         } else {
             terminal.err()

@@ -201,7 +201,7 @@ public final class AccessTokens {
                                                     "The session of this JWT has ended; sign in again")
                                             : unauthenticated(
                                                     "Unknown access token. Sign in again or ask for a token."
-                                                            + " Administrators can use the token in the server's data directory"));
+                                                            + " Administrators can send the content of the file 'token' in the server's data directory"));
             if (hasExpired(token)) {
                 throw expired(
                         "The access token %s expired at %s; ask for another one"

@@ -310,6 +310,9 @@ public record BranchRecord(
         if (name.matches("(?=.*[0-9])[0-9a-f]{6,40}")) {
             return ": the ids of commits start with co_, as 'hedgerow log' shows them";
         }
+        if (name.matches("(?i)yesterday|today|.*\\.ago")) {
+            return ": write a time as in 2026-01-31T12:00:00Z";
+        }
         if (name.startsWith("origin/")) {
             return ": there are no remote-tracking branches, so write "
                     + name.substring("origin/".length());

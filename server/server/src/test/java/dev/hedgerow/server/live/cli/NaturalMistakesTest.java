@@ -84,7 +84,7 @@ final class NaturalMistakesTest {
             branch craete => did you mean 'create'?
             tag v1 => $ tag create . v1 => $ tag list .
             schema rail => $ schema show rail
-            review create rail dev => hedgerow review open shop
+            review create rail dev => hedgerow review open . BRANCH
             graph drop notes --url http://db.example:7420 => graph delete notes --url 'http://db.example:7420'
             start --data DIR/other => hedgerow up --data 'DIR/other'
             source add postgresql://ada:s3cret@db/shop => 'postgresql://ada:***@db/shop'
@@ -126,6 +126,11 @@ final class NaturalMistakesTest {
             merge rail main => --into
             review merge rail dev => by their numbers
             review approve rail 1 => auth login URL --user NAME => auth user create NAME
+            merge rail --abort => '--abort' is not an option => none is in progress
+            merge rail dev --theirs => --take theirs
+            token delete writer => token revoke ID => $ token list
+            query rail@yesterday 'RETURN 1' => write a time as in
+            graph list --token data/token => the content of the file 'token'
             pr create => review open
             undo => $ revert .@main --to main~1 --dry-run
             revert rail abc1234 => start with co_
@@ -199,6 +204,30 @@ final class NaturalMistakesTest {
             assertThat(run(server, add.formatted(">"), true))
                     .containsSubsequence("Saved", "FAILED  tracks", "Bern", "rows that violate");
             assertThat(run(server, add.formatted("<="), true)).hasLineCount(1);
+
+            run(server, "branch protect rail main", true);
+            run(server, "branch create rail dev", true);
+            run(server, "query rail@dev 'MATCH (s) SET s.tracks = 0'", true);
+            run(server, "review open rail dev", true);
+            assertThat(run(server, "merge rail dev", false))
+                    .contains("--reason", " hedgerow check run rail@dev\n");
+        }
+    }
+
+    @Test
+    void importWithoutSyncSaysThatDroppedRowsStay() throws IOException {
+        Path file = Files.writeString(folder.resolve("stops.csv"), "id,name\n1,Bern\n2,Basel\n");
+        try (var server = new LiveServer(folder.resolve("server"))) {
+            run(server, "import stops DIR/stops.csv --yes", true);
+            Files.writeString(file, "id,name\n1,Bern\n");
+
+            assertThat(run(server, "import stops DIR/stops.csv --yes", true))
+                    .contains("--sync deletes them");
+            assertThat(run(server, "import stops DIR/stops.csv --sync --yes", true))
+                    .contains("1 Stop deleted")
+                    .doesNotContain("--sync");
+        } finally {
+            Files.deleteIfExists(Path.of("stops.pg"));
         }
     }
 
