@@ -711,11 +711,32 @@ final class MemoryModel {
                                             || entry.text().equals(after.map(Fact::text)))
                                     && (!needsHeir || entry.text().isPresent()));
         }
-        assertThat(proposed).containsAllEntriesOf(shown);
+        var allowed = new HashMap<>(proposed);
+        if (hasConflicts) {
+            copiesOfForgotten(learner).forEach(id -> allowed.putIfAbsent(id, Optional.empty()));
+        }
+        assertThat(allowed).containsAllEntriesOf(shown);
         assertThat(hasConflicts || proposed.equals(shown))
                 .as("%s are shown of %s", shown, proposed)
                 .isTrue();
         return shown;
+    }
+
+    /**
+     * The new facts of main that equal one which both sides have deleted. Each is a conflict, and
+     * {@code theirs} deletes it (decision 0112).
+     */
+    private Stream<String> copiesOfForgotten(Learner learner) {
+        Set<Fact> forgotten =
+                learner.proposed.entrySet().stream()
+                        .filter(each ->
+                                each.getValue().fact().isEmpty()
+                                        && !main.containsKey(each.getKey()))
+                        .flatMap(each -> Stream.ofNullable(learner.followed.get(each.getKey())))
+                        .collect(Collectors.toSet());
+        return main.keySet().stream()
+                .filter(id ->
+                        !learner.followed.containsKey(id) && forgotten.contains(main.get(id)));
     }
 
     private void merge(Learner learner, Review review, Map<String, Optional<Fact>> shown) {
