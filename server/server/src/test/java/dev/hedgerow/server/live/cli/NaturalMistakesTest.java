@@ -131,6 +131,7 @@ final class NaturalMistakesTest {
             token delete writer => token revoke ID => $ token list
             query rail@yesterday 'RETURN 1' => write a time as in
             graph list --token data/token => the content of the file 'token'
+            review resolve rail 1 --take theirs => Name each conflict with its side
             pr create => review open
             undo => $ revert .@main --to main~1 --dry-run
             revert rail abc1234 => start with co_
