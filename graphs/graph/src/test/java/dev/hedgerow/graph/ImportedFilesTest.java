@@ -11,6 +11,7 @@ import dev.hedgerow.imports.ImportOptions;
 import dev.hedgerow.imports.InputFile;
 import dev.hedgerow.imports.Proposal;
 import dev.hedgerow.imports.ProposedTable;
+import dev.hedgerow.imports.RowProblem;
 import dev.hedgerow.schema.Schemas;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -53,13 +54,28 @@ class ImportedFilesTest {
 
             String context =
                     "seed %d round %d: %s".formatted(seed, round, Schemas.print(proposal.schema()));
-            assertThat(proposal.problems()).as(context).isEmpty();
+            assertThat(proposal.problems().stream().map(RowProblem::kind).distinct())
+                    .as(context)
+                    .isSubsetOf(notices(place, expected));
             assertThat(loaded(place, proposal, context)).as(context).isEqualTo(expected);
             assertThat(proposal.tables())
                     .as(context)
                     .flatExtracting(ProposedTable::references)
                     .allMatch(reference -> reference.matches() == reference.rows());
         }
+    }
+
+    /** What a proposal may remark on these files, although all their rows are valid. */
+    private static List<RowProblem.Kind> notices(Path place, Map<String, Long> expected)
+            throws IOException {
+        if (expected.containsKey("Visit")) {
+            return Files.readString(place.resolve("visits.csv")).startsWith("visit_id")
+                    ? List.of()
+                    : List.of(RowProblem.Kind.NUMBERED_ROWS);
+        }
+        return expected.keySet().stream().anyMatch(type -> type.startsWith("Has"))
+                ? List.of()
+                : List.of(RowProblem.Kind.POSSIBLE_NODES);
     }
 
     private static Map<String, Long> loaded(Path place, Proposal proposal, String context) {
