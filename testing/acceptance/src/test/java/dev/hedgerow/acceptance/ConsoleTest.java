@@ -37,6 +37,7 @@ final class ConsoleTest {
     private static final Path CONSOLE = Repository.file("server/console");
 
     private static final Pattern CONTROL = Pattern.compile("control: (kill|start) (\\d)");
+    private static final Pattern PASSED_STEP = Pattern.compile(".* \\(\\d+ ms\\)");
     private static final String PASSED = "all as expected\n";
 
     @TempDir Path folder;
@@ -75,7 +76,7 @@ final class ConsoleTest {
 
     /**
      * Runs a script on the first server, and kills and starts servers when it asks. Returns its
-     * output.
+     * output without the steps that passed, because a report shows only the start of a failure.
      */
     private static String run(ProcessBuilder script, List<PackagedServer> servers)
             throws IOException {
@@ -96,7 +97,9 @@ final class ConsoleTest {
                 var answers = process.getOutputStream()) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 System.out.println(line);
-                output.append(line).append('\n');
+                if (!PASSED_STEP.matcher(line).matches()) {
+                    output.append(line).append('\n');
+                }
                 var control = CONTROL.matcher(line);
                 if (control.matches()) {
                     PackagedServer server = servers.get(Integer.parseInt(control.group(2)));
