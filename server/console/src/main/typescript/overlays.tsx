@@ -180,7 +180,7 @@ function Find({
                 group: "Graphs",
                 run: () => go({ view: "graph", graph: each.name }),
             })),
-        { id: "all", text: "All graphs", icon: <Database />, group: "Node", run: () => go({ view: "graphs" }) },
+        { id: "all", text: "All graphs", icon: <Database />, group: "Graphs", run: () => go({ view: "graphs" }) },
         ...serverPlaces.map(({ view, text, icon }) => ({
             id: view,
             text,
