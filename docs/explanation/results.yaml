@@ -4,47 +4,47 @@
 # A row has `ours` and `theirs` in one unit, or only their `ratio`. With a `summary`, it is also in the short table.
 
 tck:
-  date: "2027-01-03"
-  commit: "2b0de7292"
+  date: "2027-01-05"
+  commit: "78737ec92"
   command: ./hedgerow test OpenCypherTest
   result: Hedgerow passes 3,896 of the 3,897 scenarios of the openCypher TCK (1.0.0-M23).
 
 benchmarks:
   bolt:
-    date: "2027-01-03"
-    commit: "fae2c929e"
+    date: "2027-01-05"
+    commit: "78737ec92"
     peer: Neo4j 2026.08
     command: "./hedgerow bench bolt --neo4j=NEO4J_HOME --python=venv/bin/python  # with neo4j and numpy"
     jit: excluded
     notes: >-
       Each ratio is a geometric mean, with the best and the worst workload in brackets. Single workloads vary by a third between runs.
-      The small writes draw level only through the two that index a vector. The other six are at 1.2 to 1.6.
+      The small writes win only through the two that index a vector. The other six are at 1.2 to 1.6.
       The worst batches create nodes and set labels.
     rows:
-      - {work: "reads (0.31 to 0.84)", ratio: 0.604, summary: "Reads over Bolt"}
-      - {work: "text and vector search (0.16 to 0.90)", ratio: 0.501}
-      - {work: "small writes (0.27 to 1.64)", ratio: 0.990}
-      - {work: "batches (0.78 to 2.06)", ratio: 1.292, summary: "Batched writes over Bolt"}
-      - {work: "16 concurrent writers (0.87 to 1.71)", ratio: 1.310}
+      - {work: "reads (0.23 to 0.72)", ratio: 0.546, summary: "Reads over Bolt"}
+      - {work: "text and vector search (0.19 to 0.88)", ratio: 0.534}
+      - {work: "small writes (0.22 to 1.60)", ratio: 0.878}
+      - {work: "batches (0.79 to 2.31)", ratio: 1.286, summary: "Batched writes over Bolt"}
+      - {work: "16 concurrent writers (1.15 to 1.93)", ratio: 1.306}
 
   ladybug:
-    date: "2027-01-03"
-    commit: "2b0de7292"
+    date: "2027-01-05"
+    commit: "78737ec92"
     peer: LadybugDB 0.22
     command: "./hedgerow bench ladybug --python=venv/bin/python  # with ladybug"
     jit: included
     notes: >-
       LadybugDB does not finish two everyday queries within 5 s, and those are not in the mean. The ratio of a query adds 1 ms to both sides.
       The best run of a query is one in which the compiler has little left to do.
-      Between runs, a single query varies by up to a factor of two, and the everyday mean between 0.22 and 0.29.
-      The row of the load is newer: it has the medians of six and three runs, with the wheels of commit `736dfda96`, on 2027-01-04.
+      Between runs, a single query varies by up to a factor of two, and the everyday mean between 0.22 and 0.31, depending on the machine.
+      The queries are from the middle one of three runs, and the load has their medians.
     rows:
-      - {work: "everyday queries, geometric mean", ratio: 0.227, summary: "Everyday graph queries, best of up to 15 runs"}
-      - {work: "`key`, one node (1.0 ms against 0.8 ms)", ratio: 1.09}
-      - {work: "`range_wide`, a filtered scan (6.8 ms against 2.8 ms)", ratio: 2.05}
-      - {work: "LSQB, geometric mean", ratio: 0.105}
-      - {work: "LSQB q9 (44 ms against 20 ms)", ratio: 2.17}
-      - {work: "the load of the social graph, with the first query (13.5 s against 4.6 s)", ratio: 2.92, summary: "A load of 2.4 million relationships"}
+      - {work: "everyday queries, geometric mean", ratio: 0.299, summary: "Everyday graph queries, best of up to 15 runs"}
+      - {work: "`key`, one node (0.5 ms against 0.6 ms)", ratio: 0.93}
+      - {work: "`range_wide`, a filtered scan (9.0 ms against 2.5 ms)", ratio: 2.85}
+      - {work: "LSQB, geometric mean", ratio: 0.131}
+      - {work: "LSQB q9 (24 ms against 10 ms)", ratio: 2.35}
+      - {work: "the load of the social graph, with the first query (12.2 s against 3.9 s)", ratio: 3.13, summary: "A load of 2.4 million relationships"}
 
   cypher:
     date: "2027-01-01"
@@ -64,27 +64,27 @@ benchmarks:
       - {work: "all paths of two hops, counted", ours: 7.14 ms, theirs: 200 ms}
 
   library:
-    date: "2027-01-04"
-    commit: "736dfda96"
+    date: "2027-01-05"
+    commit: "78737ec92"
     peer: LadybugDB 0.22
     command: "./hedgerow bench library --python=venv/bin/python  # with the wheels, ladybug, pandas and pyarrow"
     jit: included
     notes: >-
-      Each figure is the median of three new processes.
+      Each figure is the mean of two runs, which take the median of three new processes. Single inserts vary by a factor of two.
     rows:
-      - {work: "new directory to first answer, elapsed time (typed)", ours: 1.20 s, theirs: 0.09 s}
-      - {work: "new directory to first answer, elapsed time (open)", ours: 1.30 s, theirs: 0.09 s}
-      - {work: "memory at that point (typed)", ours: 227 MB, theirs: 88 MB}
-      - {work: "memory at that point (open)", ours: 234 MB, theirs: 88 MB}
-      - {work: "a frame of 200,000 rows in (typed)", ours: 1.73 s, theirs: 0.30 s}
-      - {work: "a frame of 200,000 rows in (open)", ours: 3.98 s, theirs: 0.30 s, summary: "Python: loading a pandas frame without a schema"}
-      - {work: "the same frame out (typed)", ours: 0.53 s, theirs: 0.13 s}
-      - {work: "the same frame out (open)", ours: 0.53 s, theirs: 0.13 s}
-      - {work: "1,000 point queries (typed)", ours: 1.74 s, theirs: 0.06 s, summary: "Python: the first 1,000 point queries"}
-      - {work: "1,000 point queries (open)", ours: 1.84 s, theirs: 0.06 s}
-      - {work: "1,000 single inserts (typed)", ours: 3.04 s, theirs: 0.22 s}
-      - {work: "1,000 single inserts (open)", ours: 3.87 s, theirs: 0.22 s}
-      - {work: "import of 1.5 million relationships from CSV (typed)", ours: 9.83 s, theirs: 2.50 s}
+      - {work: "new directory to first answer, elapsed time (typed)", ours: 1.02 s, theirs: 0.08 s}
+      - {work: "new directory to first answer, elapsed time (open)", ours: 1.14 s, theirs: 0.08 s}
+      - {work: "memory at that point (typed)", ours: 226 MB, theirs: 87 MB}
+      - {work: "memory at that point (open)", ours: 234 MB, theirs: 87 MB}
+      - {work: "a frame of 200,000 rows in (typed)", ours: 1.63 s, theirs: 0.30 s}
+      - {work: "a frame of 200,000 rows in (open)", ours: 3.73 s, theirs: 0.30 s, summary: "Python: loading a pandas frame without a schema"}
+      - {work: "the same frame out (typed)", ours: 0.46 s, theirs: 0.13 s}
+      - {work: "the same frame out (open)", ours: 0.47 s, theirs: 0.13 s}
+      - {work: "1,000 point queries (typed)", ours: 1.79 s, theirs: 0.06 s, summary: "Python: the first 1,000 point queries"}
+      - {work: "1,000 point queries (open)", ours: 2.05 s, theirs: 0.06 s}
+      - {work: "1,000 single inserts (typed)", ours: 5.06 s, theirs: 0.22 s}
+      - {work: "1,000 single inserts (open)", ours: 5.15 s, theirs: 0.22 s}
+      - {work: "import of 1.5 million relationships from CSV (typed)", ours: 9.07 s, theirs: 2.10 s}
 
   peers:
     date: "2027-01-04"
@@ -134,17 +134,17 @@ benchmarks:
     jit: excluded
     notes: >-
       Hedgerow wins two of the six workloads. These are single runs. Hedgerow's time is that of the whole server, and DoltLite's is the time inside the library.
-      The rows of `search` and `migrate` are newer: they are from the wheels of commits `2b0de7292` and `fae2c929e`, on 2027-01-03.
+      The rows of `search` and `migrate` are newer: they are from the wheels of commit `78737ec92`, on 2027-01-05 and a faster machine.
     rows:
-      - {work: "search (typed)", ours: 25.52 s, theirs: 61.93 s}
-      - {work: "search (open)", ours: 21.01 s, theirs: 61.93 s, summary: "1,000 branches, each with a write and a join"}
+      - {work: "search (typed)", ours: 17.63 s, theirs: 45.66 s}
+      - {work: "search (open)", ours: 16.03 s, theirs: 45.66 s, summary: "1,000 branches, each with a write and a join"}
       - {work: "simulate (typed)", ours: 70.66 s, theirs: 235.04 s}
       - {work: "simulate (open)", ours: 88.91 s, theirs: 235.04 s}
       - {work: "clean (typed)", ours: 12.22 s, theirs: 6.23 s}
       - {work: "clean (open)", ours: 9.14 s, theirs: 6.23 s}
       - {work: "replay (typed)", ours: 3.37 s, theirs: 1.17 s}
       - {work: "replay (open)", ours: 2.34 s, theirs: 1.17 s}
-      - {work: "migrate (typed)", ours: 53.29 s, theirs: 8.14 s}
-      - {work: "migrate (open)", ours: 100.80 s, theirs: 8.14 s, summary: "100 branches that each rewrite 30,000 rows"}
+      - {work: "migrate (typed)", ours: 17.55 s, theirs: 2.69 s}
+      - {work: "migrate (open)", ours: 32.89 s, theirs: 2.69 s, summary: "100 branches that each rewrite 30,000 rows"}
       - {work: "chain (typed)", ours: 15.77 s, theirs: 12.17 s}
       - {work: "chain (open)", ours: 16.04 s, theirs: 12.17 s}
