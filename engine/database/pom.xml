@@ -12,6 +12,7 @@
   <name>${project.artifactId}</name>
   <properties><module.name>dev.hedgerow.database</module.name></properties>
   <dependencies>
+    <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-kernel</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-store</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-search</artifactId></dependency>

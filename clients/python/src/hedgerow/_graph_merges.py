@@ -25,6 +25,7 @@ class MergeMethods(GraphBase):
         *,
         at: str = "main",
         dry_run: bool = False,
+        revert_checks: bool = False,
         if_head: str | None = None,
         message: str | None = None,
         progress: bool | None = None,
@@ -33,9 +34,11 @@ class MergeMethods(GraphBase):
         """Gives the branch ``at`` the rows that it had at a commit, tag or time, as one commit.
 
         ``schema`` and ``queries`` of the result list the schema changes, checks and stored queries
-        that it undoes, also with ``dry_run``.
+        that it undoes, also with ``dry_run``. The branch keeps the checks that it has now, unless
+        ``revert_checks`` is set.
         """
-        body = {"at": view(to), "on": at, "ifHead": if_head, "message": message}
+        body: dict[str, Any] = {"at": view(to), "on": at, "ifHead": if_head, "message": message}
+        body["revertChecks"] = revert_checks or None
         if dry_run:
             return build(
                 Commit, self._post("revert-to", given(body | {"dryRun": True}), idempotency_key)
@@ -53,6 +56,7 @@ class MergeMethods(GraphBase):
         resolutions: Iterable[Resolution] = (),
         if_head: str | None = None,
         message: str | None = None,
+        reason: str | None = None,
         progress: bool | None = None,
         idempotency_key: str | None = None,
     ) -> Commit: ...
@@ -70,6 +74,7 @@ class MergeMethods(GraphBase):
         resolutions: Iterable[Resolution] = (),
         if_head: str | None = None,
         message: str | None = None,
+        reason: str | None = None,
         progress: bool | None = None,
         idempotency_key: str | None = None,
     ) -> Commit | MergePreview:
@@ -78,6 +83,7 @@ class MergeMethods(GraphBase):
         Where they changed the same values, it raises a ``MergeConflictError`` as :meth:`merge`
         does. *Theirs* is then the state before the commit.
 
+        If a check fails on the result, this needs an administrator's ``reason``.
         With ``dry_run``, it changes nothing and returns the changes and unresolved conflicts.
         """
         if dry_run:
@@ -85,7 +91,8 @@ class MergeMethods(GraphBase):
             return self._dry_run(
                 "revert", pick, take=take, resolutions=resolutions, if_head=if_head
             )
-        body = _pick(commit, at, take, resolutions) | {"ifHead": if_head, "message": message}
+        body = _pick(commit, at, take, resolutions)
+        body |= {"ifHead": if_head, "message": message, "reason": reason}
         return self._written("revert", body, progress, idempotency_key)
 
     @overload
@@ -99,6 +106,7 @@ class MergeMethods(GraphBase):
         resolutions: Iterable[Resolution] = (),
         if_head: str | None = None,
         message: str | None = None,
+        reason: str | None = None,
         progress: bool | None = None,
         idempotency_key: str | None = None,
     ) -> Commit: ...
@@ -118,11 +126,13 @@ class MergeMethods(GraphBase):
         resolutions: Iterable[Resolution] = (),
         if_head: str | None = None,
         message: str | None = None,
+        reason: str | None = None,
         progress: bool | None = None,
         idempotency_key: str | None = None,
     ) -> Commit | MergePreview:
         """Repeats one commit of any branch on the branch ``at``. Conflicts are as in a merge.
 
+        If a check fails on the result, this needs an administrator's ``reason``.
         With ``dry_run``, it changes nothing and returns the changes and unresolved conflicts.
         """
         if dry_run:
@@ -130,7 +140,8 @@ class MergeMethods(GraphBase):
             return self._dry_run(
                 "cherry-pick", pick, take=take, resolutions=resolutions, if_head=if_head
             )
-        body = _pick(commit, at, take, resolutions) | {"ifHead": if_head, "message": message}
+        body = _pick(commit, at, take, resolutions)
+        body |= {"ifHead": if_head, "message": message, "reason": reason}
         return self._written("cherry-pick", body, progress, idempotency_key)
 
     @property
@@ -205,7 +216,8 @@ class MergeMethods(GraphBase):
             if_from: The merge is rejected unless this commit is the newest one of ``branch``.
             if_head: The merge is rejected unless this commit is the newest one of ``into``.
             message: The message of the commit.
-            reason: Why an administrator merges although ``branch`` brings another owner's commits.
+            reason: Why an administrator merges although a check fails, or ``branch`` brings
+                another owner's commits.
             progress: Whether to show a progress bar. Default: on a terminal and in a notebook.
             idempotency_key: The idempotency key.
 

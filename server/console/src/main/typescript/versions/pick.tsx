@@ -3,7 +3,7 @@ import { useState } from "react";
 import { useQuery } from "@tanstack/react-query";
 import { GitCommitHorizontal, Undo2 } from "lucide-react";
 import type { Commit, MergePreview } from "hedgerow-client/api";
-import { newKey } from "hedgerow-client/http";
+import { HedgerowError, newKey } from "hedgerow-client/http";
 import { client, graphPath, useBranch, useSchema } from "../base/data";
 import { plural } from "../base/format";
 import { Button, Failure, Loaded } from "../base/parts";
@@ -66,6 +66,7 @@ function Pick({ graph, branch, commit, kind, close }: PickOptions & { close: () 
     const known = useBranch(graph, branch).data;
     const [message, setMessage] = useState(`${VERBS[kind]}: ${commit.message || commit.commit}`.slice(0, 200));
     const [policy, setPolicy] = useState("");
+    const [reason, setReason] = useState<string>();
     const [error, setError] = useState<Error | null>(null);
     const [busy, setBusy] = useState(false);
     const path = `${graphPath(graph)}/${kind}`;
@@ -80,7 +81,14 @@ function Pick({ graph, branch, commit, kind, close }: PickOptions & { close: () 
     // a choice for conflicts is valid only for the head that showed them
     const write = (on: string) =>
         request("POST", path, {
-            body: { commit: commit.commit, on, message, take: policy || "manual", ifHead: preview.data!.intoCommit },
+            body: {
+                commit: commit.commit,
+                on,
+                message,
+                ...(reason ? { reason } : {}),
+                take: policy || "manual",
+                ifHead: preview.data!.intoCommit,
+            },
             key: newKey(),
         });
     const finish = async () => {
@@ -92,6 +100,9 @@ function Pick({ graph, branch, commit, kind, close }: PickOptions & { close: () 
         } catch (failure) {
             setError(failure as Error);
             setBusy(false);
+            if (failure instanceof HedgerowError && failure.code === "check_failed") {
+                setReason(reason ?? "");
+            }
             setPolicy("");
             await preview.refetch();
         }
@@ -152,6 +163,18 @@ function Pick({ graph, branch, commit, kind, close }: PickOptions & { close: () 
                                     onChange={(event) => setMessage(event.target.value)}
                                 />
                                 {error && <Failure error={error} />}
+                                {reason !== undefined && (
+                                    <>
+                                        <label htmlFor="pick-reason">Reason to commit although a check fails</label>
+                                        <input
+                                            id="pick-reason"
+                                            value={reason}
+                                            maxLength={1000}
+                                            placeholder="The commit records it"
+                                            onChange={(event) => setReason(event.target.value)}
+                                        />
+                                    </>
+                                )}
                                 <div className="row">
                                     <Button
                                         primary

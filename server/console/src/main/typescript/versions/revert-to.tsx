@@ -39,12 +39,13 @@ function RevertTo({
     const [error, setError] = useState<Error | null>(null);
     const [busy, setBusy] = useState(false);
     const path = `${graphPath(graph)}/revert-to`;
-    const body = { at: commit.commit, message };
+    const [revertChecks, setRevertChecks] = useState(false);
+    const body = { at: commit.commit, message, revertChecks };
     const preview = useQuery({
-        queryKey: ["revert-to", graph, branch, commit.commit],
+        queryKey: ["revert-to", graph, branch, commit.commit, revertChecks],
         queryFn: ({ signal }) =>
             request<Preview>("POST", path, {
-                body: { at: commit.commit, on: branch, dryRun: true },
+                body: { at: commit.commit, on: branch, dryRun: true, revertChecks },
                 signal,
             }),
     });
@@ -74,6 +75,14 @@ function RevertTo({
             >
                 <h2>Revert {branch} to its state after this commit</h2>
                 <p className="muted">Later commits stay in the history. The revert is a commit too.</p>
+                <label className="row">
+                    <input
+                        type="checkbox"
+                        checked={revertChecks}
+                        onChange={(event) => setRevertChecks(event.target.checked)}
+                    />
+                    Also revert newer checks
+                </label>
                 <Loaded of={preview} lines={3}>
                     {({ counts, diff, schema: steps, queries }) => {
                         const { inserted, updated, deleted } = totals(counts);

@@ -55,10 +55,10 @@ final class ChangeBatches {
 
     /** The tables with all changes so far. */
     Tables finish() {
-        Tables next = (tables == null ? base.get() : tables).with(batch, () -> {});
+        tables = (tables == null ? base.get() : tables).with(batch, () -> {});
         batch.clear();
         batchBytes = 0;
-        return next;
+        return tables;
     }
 
     long count() {

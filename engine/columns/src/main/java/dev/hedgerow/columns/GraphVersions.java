@@ -659,9 +659,9 @@ public final class GraphVersions {
     }
 
     /**
-     * The state that a branch would have after a merge. Both branches are read once.
+     * The state that a branch would have after a merge.
      *
-     * @throws HedgerowException LIMIT_EXCEEDED if the changes do not fit into the current account;
+     * @throws HedgerowException LIMIT_EXCEEDED if the new keys do not fit into the current account;
      *     those of {@link #get}
      */
     public MergedVersion merged(Graph graph, MergeRequest request, Deadline deadline) {
@@ -674,7 +674,9 @@ public final class GraphVersions {
                         request.into(),
                         merged.find(graph.id(), request, from, base)
                                 .orElseGet(() ->
-                                        MergedVersion.of(graph, base, request, clock, deadline)));
+                                        new MergedVersionBuilder(
+                                                        reader, graph, base, clock, deadline)
+                                                .build(request, from)));
         merged.put(graph.id(), request, result);
         return result;
     }

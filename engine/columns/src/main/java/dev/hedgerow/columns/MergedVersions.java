@@ -37,6 +37,7 @@ final class MergedVersions {
 
     private record Key(
             GraphId graph,
+            MergeRequest.Source source,
             String from,
             String into,
             Map<String, Resolution> resolutions,
@@ -45,6 +46,7 @@ final class MergedVersions {
         static Key of(GraphId graph, MergeRequest request) {
             return new Key(
                     graph,
+                    request.source(),
                     request.from(),
                     request.into(),
                     request.resolutions(),

@@ -29,6 +29,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -208,6 +209,28 @@ final class VersionReader {
      */
     private static boolean onlyAdds(Schema before, Schema after) {
         return Schemas.compare(before, after).stream().allMatch(SchemaStep::isNewPart);
+    }
+
+    /**
+     * Applies any number of changes to the tables of a private version. The result is in a file
+     * without a name, which lasts as long as the tables.
+     */
+    Tables applyPrivately(
+            Graph graph, Function<ChunkTarget, Tables> base, Consumer<ChangeBatches> changes) {
+        return withChunkTarget(
+                () -> Objects.requireNonNull(files).folder().create(graph.id()),
+                chunks -> {
+                    var batches =
+                            new ChangeBatches(
+                                    () -> base.apply(chunks), chunks, budget / BATCH_SHARE, 0);
+                    changes.accept(batches);
+                    if (files == null) {
+                        return batches.finish();
+                    }
+                    Tables stored = batches.finish().in(chunks.file());
+                    files.folder().delete(chunks.file());
+                    return stored;
+                });
     }
 
     /** Runs a builder. A file that it has begun is deleted if it fails. */

@@ -3,6 +3,8 @@ package dev.hedgerow.database;
 import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 
 import dev.hedgerow.database.host.ApplySchema;
+import dev.hedgerow.database.host.CheckResult;
+import dev.hedgerow.database.host.CheckedMerges;
 import dev.hedgerow.database.host.Engine;
 import dev.hedgerow.database.host.Program;
 import dev.hedgerow.files.Csv;
@@ -65,7 +67,7 @@ final class BranchWrites {
                         options.resolutions(schema.isOpen(), actor),
                         options.fallback,
                         options.heads,
-                        message,
+                        CheckResult.withReason(message, options.reason),
                         actor,
                         options.key.map(this::key));
         if (options.isDryRun) {
@@ -78,17 +80,19 @@ final class BranchWrites {
             return VersionControlMapper.dryRun(request, preview, schema);
         }
         return VersionControlMapper.outcome(
-                engine.merge(
-                        TRUSTED,
-                        program.origin(),
-                        program.account(),
-                        graph,
-                        request,
-                        _ -> program.requireOpen()),
+                engine.merges()
+                        .merge(
+                                TRUSTED,
+                                program.origin(),
+                                program.account(),
+                                graph,
+                                request,
+                                CheckedMerges.Gate.ofProgram(request, options.reason),
+                                _ -> program.requireOpen()),
                 schema);
     }
 
-    WriteResult revertTo(String version) {
+    WriteResult revertTo(String version, boolean revertsChecks) {
         var request =
                 new MergeRequest.RevertTo(
                         branch,
@@ -98,7 +102,12 @@ final class BranchWrites {
                         actor,
                         Optional.empty());
         return VersionControlMapper.written(
-                graph.revertTo(TRUSTED, request, _ -> program.requireOpen()).orThrow(), schema);
+                graph.revertTo(
+                                TRUSTED,
+                                request.revertingChecks(revertsChecks),
+                                _ -> program.requireOpen())
+                        .orThrow(),
+                schema);
     }
 
     WriteResult unify(String into) {

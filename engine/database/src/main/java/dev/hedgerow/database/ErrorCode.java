@@ -37,6 +37,9 @@ public enum ErrorCode {
     SCHEMA_INVALID,
     /** The write would violate the schema or a constraint. */
     ROWS_INVALID,
+    /** A check of the branch has rows on the result of a merge, or cannot run. */
+    CHECK_FAILED,
+
     /** The statement has a syntax, type or runtime error. */
     CYPHER_INVALID,
     /** The call needs more memory or another resource than allowed. */

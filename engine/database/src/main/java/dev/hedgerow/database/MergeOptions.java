@@ -1,6 +1,7 @@
 package dev.hedgerow.database;
 
 import dev.hedgerow.columns.SchemaValues;
+import dev.hedgerow.database.host.CheckResult;
 import dev.hedgerow.graph.MergeConflict;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.MergeRequest.Resolution;
@@ -27,7 +28,12 @@ public final class MergeOptions {
     /** No resolutions and no conditions. */
     public static final MergeOptions DEFAULT =
             new MergeOptions(
-                    Map.of(), Optional.empty(), MergeRequest.Heads.ANY, Optional.empty(), false);
+                    Map.of(),
+                    Optional.empty(),
+                    MergeRequest.Heads.ANY,
+                    Optional.empty(),
+                    false,
+                    "");
 
     /**
      * A value in the choice is still a Cypher value, because its stored form depends on the graph.
@@ -39,18 +45,21 @@ public final class MergeOptions {
     final MergeRequest.Heads heads;
     final Optional<String> key;
     final boolean isDryRun;
+    final String reason;
 
     private MergeOptions(
             Map<String, Decision> decisions,
             Optional<Resolution> fallback,
             MergeRequest.Heads heads,
             Optional<String> key,
-            boolean isDryRun) {
+            boolean isDryRun,
+            String reason) {
         this.decisions = decisions;
         this.fallback = fallback;
         this.heads = heads;
         this.key = key;
         this.isDryRun = isDryRun;
+        this.reason = reason;
     }
 
     /**
@@ -82,7 +91,7 @@ public final class MergeOptions {
      * id collisions.
      */
     public MergeOptions resolveAll(Conflict.Side side) {
-        return new MergeOptions(decisions, Optional.of(choice(side)), heads, key, isDryRun);
+        return new MergeOptions(decisions, Optional.of(choice(side)), heads, key, isDryRun, reason);
     }
 
     /**
@@ -97,7 +106,8 @@ public final class MergeOptions {
                 fallback,
                 new MergeRequest.Heads(Optional.of(parse(commit)), heads.into()),
                 key,
-                isDryRun);
+                isDryRun,
+                reason);
     }
 
     /** Like {@link #ifSourceHead}, for the session's branch. */
@@ -107,7 +117,8 @@ public final class MergeOptions {
                 fallback,
                 new MergeRequest.Heads(heads.from(), Optional.of(parse(commit))),
                 key,
-                isDryRun);
+                isDryRun,
+                reason);
     }
 
     /**
@@ -116,18 +127,36 @@ public final class MergeOptions {
      * @param key 1 to 255 characters
      */
     public MergeOptions idempotencyKey(String key) {
-        return new MergeOptions(decisions, fallback, heads, Optional.of(key), isDryRun);
+        return new MergeOptions(decisions, fallback, heads, Optional.of(key), isDryRun, reason);
     }
 
-    /** Writes nothing. A merge that would succeed returns {@link MergeOutcome.Mergeable}. */
+    /**
+     * Merges although a check of the branch fails. The commit's message gets the reason.
+     *
+     * @throws DatabaseException INVALID_REQUEST if it has more than 1,000 characters
+     */
+    public MergeOptions reason(String reason) {
+        return new MergeOptions(
+                decisions,
+                fallback,
+                heads,
+                key,
+                isDryRun,
+                ApiErrors.translate(() -> CheckResult.reason(Optional.of(reason))));
+    }
+
+    /**
+     * Writes nothing and runs no checks. A merge that would succeed returns {@link
+     * MergeOutcome.Mergeable}.
+     */
     public MergeOptions dryRun() {
-        return new MergeOptions(decisions, fallback, heads, key, true);
+        return new MergeOptions(decisions, fallback, heads, key, true, reason);
     }
 
     private MergeOptions with(Conflict conflict, Resolution.Choice choice) {
         var all = new LinkedHashMap<>(decisions);
         all.put(conflict.id(), new Decision(conflict.digest(), choice));
-        return new MergeOptions(all, fallback, heads, key, isDryRun);
+        return new MergeOptions(all, fallback, heads, key, isDryRun, reason);
     }
 
     Map<String, Resolution> resolutions(boolean isOpen, String actor) {

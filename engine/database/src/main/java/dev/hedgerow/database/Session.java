@@ -327,7 +327,8 @@ public final class Session {
      * @param from the source branch or tag
      * @throws DatabaseException BRANCH_NOT_FOUND; HISTORY_GONE if the merge base is no longer
      *     retained; WRONG_STATE if the schemas cannot be merged; LOCKED during a large load or
-     *     merge
+     *     merge; CHECK_FAILED on main or a protected branch, without a {@linkplain
+     *     MergeOptions#reason reason}
      */
     public MergeOutcome merge(String from) {
         return merge(from, MergeOptions.DEFAULT);
@@ -364,13 +365,21 @@ public final class Session {
 
     /**
      * Restores an earlier version of this branch with a new commit. The earlier schema returns too,
-     * unless the schema has only grown since.
+     * unless the schema has only grown since. The branch keeps the checks that it has now.
      *
      * @throws DatabaseException COMMIT_NOT_FOUND; HISTORY_GONE; INVALID_REQUEST if the version is
      *     not in the branch's history; ROWS_INVALID; LOCKED
      */
     public WriteResult revertTo(String version) {
-        return call(() -> writes().revertTo(version));
+        return call(() -> writes().revertTo(version, false));
+    }
+
+    /**
+     * Like {@link #revertTo}, but also deletes or changes back the checks that are newer than the
+     * version.
+     */
+    public WriteResult revertWithChecksTo(String version) {
+        return call(() -> writes().revertTo(version, true));
     }
 
     /**

@@ -513,7 +513,8 @@ class MergeModelTest {
                             "",
                             "ann",
                             Optional.empty(),
-                            Optional.of(part));
+                            Optional.of(part),
+                            false);
             if (!graph.revertTo(TRUSTED, request, _ -> {})
                     .orThrow()
                     .commit()

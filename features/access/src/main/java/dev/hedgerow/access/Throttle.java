@@ -2,7 +2,7 @@ package dev.hedgerow.access;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import dev.hedgerow.core.KeyedLock;
+import dev.hedgerow.database.host.KeyedLock;
 import dev.hedgerow.kernel.CacheBudget;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;

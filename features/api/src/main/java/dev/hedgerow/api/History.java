@@ -250,7 +250,7 @@ public final class History {
             Optional<String> next) {}
 
     /**
-     * The checks that would block the review of a merge.
+     * The checks that would block a merge or its review.
      *
      * @param failedChecks those that have rows on the result, or cannot run on it
      * @param checksNotRun why some of them could not run, by name
@@ -510,13 +510,16 @@ public final class History {
      * @param on the branch to revert. Default: {@code main}.
      * @param ifHead the revert is rejected if the branch has another head
      * @param dryRun whether to write nothing and list the first 1,000 changes
+     * @param revertChecks whether to delete or change back the checks that are newer than {@code
+     *     at}. Otherwise the branch keeps the checks that it has
      */
     public record RevertTo(
             @Constraint(examples = "2026-01-31T12:00:00Z") String at,
             Optional<String> on,
             Optional<String> ifHead,
             @Constraint(max = 4096) Optional<String> message,
-            Optional<Boolean> dryRun) {}
+            Optional<Boolean> dryRun,
+            @Constraint(byDefault = "false") Optional<Boolean> revertChecks) {}
 
     /**
      * A request for a dry run of a merge. {@code limit} and {@code after} select conflicts.
@@ -544,7 +547,7 @@ public final class History {
      *     commit that you did not see
      * @param ifHead the merge is rejected if {@code into} has another head
      * @param reason why an administrator merges although the branch brings commits of another
-     *     owner, or a check of its review fails
+     *     owner, or a check fails
      */
     public record Merge(
             String from,
@@ -583,6 +586,7 @@ public final class History {
      * @param take the default for conflicts without a resolution. {@code manual} rejects the
      *     request.
      * @param ifHead the request is rejected if the branch has another head
+     * @param reason why an administrator commits although a check fails
      */
     public record Pick(
             String commit,
@@ -590,7 +594,8 @@ public final class History {
             Optional<List<Resolution>> resolutions,
             @Constraint(oneOf = {"manual", "ours", "theirs"}) Optional<String> take,
             Optional<String> ifHead,
-            @Constraint(max = 4096) Optional<String> message) {}
+            @Constraint(max = 4096) Optional<String> message,
+            @Constraint(max = 1000) Optional<String> reason) {}
 
     /**
      * A request for a dry run of a revert or a cherry-pick. {@code limit} and {@code after} select

@@ -8,9 +8,11 @@ public interface MergeEndpoints {
 
     /**
      * Merges one branch into another, with any number of changes. Conflicts without a resolution
-     * are the problem {@code merge_conflict}, which lists the first 1,000. During a large merge,
-     * other writers of {@code into} are rejected with {@code locked}. A client that disconnects
-     * from its events cancels it.
+     * are the problem {@code merge_conflict}, which lists the first 1,000. Into main or a protected
+     * branch, a merge, revert or cherry-pick whose result fails a check is rejected with {@code
+     * check_failed}, unless an administrator gives a reason. During a large merge, other writers of
+     * {@code into} are rejected with {@code locked}. A client that disconnects from its events
+     * cancels it.
      */
     Endpoint<MergeInGraph, WriteResult> MERGE =
             Endpoint.post("/v1/graphs/{graph}/merge", MergeInGraph.class, WriteResult.class)

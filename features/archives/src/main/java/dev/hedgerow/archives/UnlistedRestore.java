@@ -51,7 +51,7 @@ record UnlistedRestore(Core core, Principal principal, String name, Optional<Ins
                         principal.actor(),
                         Optional.empty());
         try {
-            UnlistedGraphs.revert(staged, request, run::progress);
+            UnlistedGraphs.revert(staged, request.revertingChecks(true), run::progress);
         } catch (HedgerowException e) {
             if (e.failure().kind() == Failure.Kind.UNAVAILABLE
                     || e.failure() == Failure.CANCELLED) {

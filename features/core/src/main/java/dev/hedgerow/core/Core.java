@@ -41,8 +41,6 @@ import dev.hedgerow.egress.Egress;
 import dev.hedgerow.graph.CommitPolicy;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.Graphs;
-import dev.hedgerow.graph.MergeOutcome;
-import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.Ids;
@@ -323,17 +321,6 @@ public final class Core {
     /** Runs a preview for a caller; see {@link Engine#preview}. */
     public <T> T preview(Principal principal, Graph graph, Supplier<T> work) {
         return engine().preview(principal.origin(), principal.account(), graph, work);
-    }
-
-    /** Merges as the work of a caller. See {@link Engine#merge}. */
-    public MergeOutcome merge(
-            CommitPolicy policy,
-            Principal principal,
-            Graph graph,
-            MergeRequest request,
-            MergeRequest.Progress progress) {
-        return engine().merge(
-                        policy, principal.origin(), principal.account(), graph, request, progress);
     }
 
     /** A change without a caller is the server's own, or that of a program. */

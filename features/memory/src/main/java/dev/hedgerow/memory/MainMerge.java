@@ -2,6 +2,7 @@ package dev.hedgerow.memory;
 
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.access.Principal;
+import dev.hedgerow.database.host.CheckedMerges;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Commit.Difference;
 import dev.hedgerow.graph.CommitPolicy;
@@ -63,7 +64,17 @@ record MainMerge(MemoryBranch memory) {
         var _ = core.authorizer().commit(principal, "merge", graph.id().value(), merge.into());
         CommitPolicy policy =
                 core.authorizer().guard(principal, graph, merge.into()).proposing(false).ofMerge();
-        MergeOutcome outcome = core.merge(policy, principal, graph, merge, _ -> {});
+        MergeOutcome outcome =
+                core.engine()
+                        .merges()
+                        .merge(
+                                policy,
+                                principal.origin(),
+                                principal.account(),
+                                graph,
+                                merge,
+                                CheckedMerges.Gate.ofProgram(merge, ""),
+                                _ -> {});
         if (outcome instanceof MergeOutcome.Conflicts(var conflicts, _)
                 && merge.resolutions().isEmpty()
                 && !joins(conflicts).isEmpty()) {

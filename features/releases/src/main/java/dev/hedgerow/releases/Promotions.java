@@ -4,10 +4,12 @@ import dev.hedgerow.core.Core;
 import dev.hedgerow.core.access.Authorizer;
 import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.access.Privilege;
-import dev.hedgerow.core.stored.GraphQueries;
-import dev.hedgerow.core.stored.SavedQuery;
-import dev.hedgerow.core.stored.SavedQuery.Kind;
+import dev.hedgerow.database.host.CheckResult;
+import dev.hedgerow.database.host.CheckRunner;
+import dev.hedgerow.database.host.GraphQueries;
 import dev.hedgerow.database.host.RequestOperation;
+import dev.hedgerow.database.host.SavedQuery;
+import dev.hedgerow.database.host.SavedQuery.Kind;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.ViewAddress;
@@ -212,9 +214,9 @@ public final class Promotions implements OperationType<Promotions.Request> {
         var _ = queries.awaitVectors(graph, version.view(), PREPARATION, false);
         List<SavedQuery> saved = saved(graph, branch);
         // The base of the checks is what readers see now.
-        Checks.Result result =
-                Checks.checks(saved).isEmpty()
-                        ? Checks.Result.PASSED
+        CheckResult result =
+                CheckRunner.checks(saved).isEmpty()
+                        ? CheckResult.PASSED
                         : checks.run(
                                 principal,
                                 graph,

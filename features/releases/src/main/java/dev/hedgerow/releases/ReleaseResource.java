@@ -15,6 +15,7 @@ import dev.hedgerow.core.route.Call;
 import dev.hedgerow.core.route.Parameters;
 import dev.hedgerow.core.route.ResponseFormats;
 import dev.hedgerow.core.route.Route;
+import dev.hedgerow.database.host.CheckResult;
 import dev.hedgerow.database.host.RequestOperation;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Graph;
@@ -26,7 +27,6 @@ import dev.hedgerow.query.LockClaim;
 import dev.hedgerow.query.MaterializationLocks;
 import dev.hedgerow.query.Release.Version;
 import dev.hedgerow.query.Releases;
-import dev.hedgerow.reviews.Checks;
 import dev.hedgerow.store.Transaction;
 import java.util.Arrays;
 import java.util.List;
@@ -156,7 +156,7 @@ record ReleaseResource(Core core, Promotions promotions) {
                         branch,
                         action,
                         commit.map(graph::commit),
-                        Checks.reason(body.reason()));
+                        CheckResult.reason(body.reason()));
         if (core.once()
                 .of(graph.id())
                 .previousResult(principal, call.key(), change.act())

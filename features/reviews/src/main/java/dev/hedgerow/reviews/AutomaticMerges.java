@@ -1,11 +1,11 @@
 package dev.hedgerow.reviews;
 
 import dev.hedgerow.core.Core;
-import dev.hedgerow.core.KeyedLock;
 import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.access.Privilege;
 import dev.hedgerow.core.catalog.GraphViews;
 import dev.hedgerow.core.change.ChangedRow;
+import dev.hedgerow.database.host.KeyedLock;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.CommitPolicy;
 import dev.hedgerow.graph.Counts;

@@ -20,11 +20,12 @@ import dev.hedgerow.core.route.Reply;
 import dev.hedgerow.core.route.ResponseFormats;
 import dev.hedgerow.core.route.Route;
 import dev.hedgerow.core.row.RowResource;
-import dev.hedgerow.core.stored.GraphQueries;
-import dev.hedgerow.core.stored.SavedQuery;
-import dev.hedgerow.core.stored.SavedQuery.Kind;
 import dev.hedgerow.core.stored.StoredQueryResource;
 import dev.hedgerow.cypher.Cypher;
+import dev.hedgerow.database.host.CheckRunner;
+import dev.hedgerow.database.host.GraphQueries;
+import dev.hedgerow.database.host.SavedQuery;
+import dev.hedgerow.database.host.SavedQuery.Kind;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest;
@@ -102,7 +103,7 @@ record ComparisonResource(Core core, ReviewResource reviews) {
                                     .compare(
                                             graph,
                                             versions,
-                                            ReviewEffects.request(principal, query),
+                                            query.request(principal.account()),
                                             limit);
                     line = view(versions, query, result, form, graph);
                 } catch (HedgerowException e) {
@@ -154,7 +155,7 @@ record ComparisonResource(Core core, ReviewResource reviews) {
         return core.preview(
                 principal,
                 graph,
-                () -> core.queries().versions(graph, from, merge, ReviewEffects.MERGE_TIMEOUT));
+                () -> core.queries().versions(graph, from, merge, CheckRunner.MERGE_TIMEOUT));
     }
 
     /**

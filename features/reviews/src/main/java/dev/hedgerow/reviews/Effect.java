@@ -1,6 +1,7 @@
 package dev.hedgerow.reviews;
 
 import dev.hedgerow.api.Review;
+import dev.hedgerow.database.host.CheckResult;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.Dataset;
 import dev.hedgerow.kernel.CommitTimestamp;
@@ -33,7 +34,7 @@ record Effect(
         Counts recreated,
         long conflicts,
         List<Violation> violations,
-        Checks.Result checks,
+        CheckResult checks,
         List<String> changedChecks,
         List<Review.SchemaChange> schema,
         List<Dataset.Consequence> datasets,
@@ -71,7 +72,7 @@ record Effect(
         return changes.isEmpty();
     }
 
-    Effect with(Checks.Result result) {
+    Effect with(CheckResult result) {
         return new Effect(
                 from,
                 into,

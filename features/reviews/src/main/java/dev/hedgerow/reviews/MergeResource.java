@@ -24,6 +24,8 @@ import dev.hedgerow.core.route.Progress;
 import dev.hedgerow.core.route.Reply;
 import dev.hedgerow.core.route.Route;
 import dev.hedgerow.core.row.RowViews;
+import dev.hedgerow.database.host.CheckResult;
+import dev.hedgerow.database.host.CheckedMerges;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.CommitPolicy;
@@ -37,7 +39,6 @@ import dev.hedgerow.graph.MergeRequest.Source;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.WriteRequest;
 import dev.hedgerow.kernel.CommitTimestamp;
-import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.Transaction;
 import java.util.LinkedHashMap;
@@ -56,13 +57,6 @@ import java.util.stream.Stream;
 final class MergeResource {
     private static final String UNIFY_DUPLICATES = "unify duplicates";
     private static final String DRY_RUN_MERGE = "preview a merge";
-
-    /** How often a merge of a review starts again after commits on its branches. */
-    private static final int ATTEMPTS = 10;
-
-    /** A condition that no branch satisfies. */
-    private static final MergeRequest.Heads NEVER =
-            MergeRequest.Heads.into(Optional.of(CommitTimestamp.ZERO));
 
     private final Core core;
     private final Authorizer authorizer;
@@ -126,7 +120,7 @@ final class MergeResource {
                 Optional.empty(),
                 pick.ifHead(),
                 pick.message(),
-                Optional.empty());
+                pick.reason());
     }
 
     private Route dryRunPick(
@@ -196,15 +190,15 @@ final class MergeResource {
     private History.MergeChecks check(Call call, MergeEndpoints.CheckMergeRequest request) {
         Graph graph =
                 authorizer.graph(call.principal(), Privilege.READ, DRY_RUN_MERGE, request.graph());
-        Checks.Result result =
-                reviews.effects()
-                        .check(
+        CheckResult result =
+                checks.check(
                                 call.principal(),
                                 graph,
                                 MergeRequest.of(
                                         request.from(),
                                         Parameters.branch(request.into()),
-                                        call.principal().actor()));
+                                        call.principal().actor()))
+                        .result();
         return new History.MergeChecks(result.failed(), result.notRun());
     }
 
@@ -246,7 +240,7 @@ final class MergeResource {
     private Reply merge(Call call, String graph, Source source, Merge body) {
         String into = Parameters.branch(body.into());
         Principal principal = call.principal();
-        String reason = Checks.reason(body.reason());
+        String reason = CheckResult.reason(body.reason());
         var request =
                 new MergeRequest(
                         source,
@@ -255,7 +249,7 @@ final class MergeResource {
                         resolutions(principal, graph, source, body, into),
                         body.take().flatMap(ConflictViews::policy),
                         heads(body.ifFrom(), body.ifHead()),
-                        withReason(body.message().orElse(""), reason),
+                        CheckResult.withReason(body.message().orElse(""), reason),
                         principal.actor(),
                         core.once().commitKey(principal, call.key()));
         return Progress.written(
@@ -356,11 +350,14 @@ final class MergeResource {
                 core.store(),
                 open,
                 merge.into(),
-                replayed(open, merge)
+                CheckedMerges.replayed(open, merge)
                         .orElseGet(() -> checked(policy, principal, open, merge, gate, progress)));
     }
 
-    /** Merges past every review, for a caller that {@link Authorizer#commit} has allowed. */
+    /**
+     * Merges past every review, but not past the checks, for a caller that {@link
+     * Authorizer#commit} has allowed.
+     */
     MergeOutcome unreviewed(
             Principal principal,
             Graph graph,
@@ -380,7 +377,15 @@ final class MergeResource {
                 turns.take(
                         graph.id(),
                         merge.into(),
-                        _ -> core.merge(policy, principal, graph, merge, progress));
+                        _ ->
+                                checks.merge(
+                                        policy,
+                                        principal,
+                                        graph,
+                                        merge,
+                                        reason,
+                                        "give a reason",
+                                        progress));
         head.ifPresent(each -> {
             endBranch(graph, merge, each, outcome);
             core.branches().expiry().reviewed(graph, merge.from());
@@ -452,7 +457,7 @@ final class MergeResource {
                                 principal.actor(),
                                 key)
                         .part(review.part());
-        Optional<MergeOutcome> earlier = replayed(open, merge);
+        Optional<MergeOutcome> earlier = CheckedMerges.replayed(open, merge);
         if (earlier.isPresent()) {
             return ConflictViews.written(core.store(), open, merge.into(), earlier.get());
         }
@@ -466,7 +471,7 @@ final class MergeResource {
                     MergeRules.requireAllowed(principal, open, review, effect);
                     seen.require(reviews.effects(), principal, open, review, merge, effect);
                 };
-        var gate = new Gate(review, Checks.reason(requested.reason()), rules);
+        var gate = new Gate(review, CheckResult.reason(requested.reason()), rules);
 
         var approvals = new Approvals(core);
         Consumer<Transaction> approved =
@@ -479,14 +484,6 @@ final class MergeResource {
                 open,
                 merge.into(),
                 checked(policy, principal, open, merge, gate, progress));
-    }
-
-    /** The merge that an earlier request with the same idempotency key has made. */
-    private static Optional<MergeOutcome> replayed(Graph graph, MergeRequest request) {
-        // A replay is answered before the condition is tested.
-        return request.idempotencyKey()
-                .map(_ -> graph.merge(CommitPolicy.READ_ONLY, request.ifHeads(NEVER)))
-                .filter(MergeOutcome.Merged.class::isInstance);
     }
 
     /**
@@ -522,7 +519,7 @@ final class MergeResource {
             MergeRequest.Progress progress,
             MergeTurns.Turn turn) {
         StoredReview review = gate.review();
-        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+        for (int attempt = 0; attempt < CheckedMerges.ATTEMPTS; attempt++) {
             Effect effect = reviews.effects().require(principal, graph, review, request);
             checkHead(request.into(), effect.into(), request.ifHeads().into());
             checkHead(request.from(), effect.from(), request.ifHeads().from());
@@ -541,7 +538,7 @@ final class MergeResource {
                     request.into(),
                     effect.checks(),
                     gate.reason(),
-                    "The result of the merge",
+                    CheckedMerges.subject(request),
                     "give a reason");
             var heads =
                     new MergeRequest.Heads(Optional.of(effect.from()), Optional.of(effect.into()));
@@ -549,7 +546,14 @@ final class MergeResource {
                     policy.and(foreign.ofReview(principal, graph, request, gate.reason()))
                             .and(tx -> reviews.merged(tx, principal, graph, review, effect));
             MergeOutcome outcome =
-                    core.merge(ending, principal, graph, request.ifHeads(heads), progress);
+                    core.engine()
+                            .mergeUnchecked(
+                                    ending,
+                                    principal.origin(),
+                                    principal.account(),
+                                    graph,
+                                    request.ifHeads(heads),
+                                    progress);
             if (outcome instanceof MergeOutcome.UpToDate) {
                 reviews.mergedWithoutCommit(principal, graph, review);
             }
@@ -561,10 +565,7 @@ final class MergeResource {
             }
             turn.overtaken();
         }
-        throw HedgerowException.of(
-                Failure.TRANSACTION_CONFLICT,
-                "'%s' or '%s' changed while the checks ran, in all %d attempts; nothing was merged, try again"
-                        .formatted(review.from(), review.into(), ATTEMPTS));
+        throw CheckedMerges.overtaken(request);
     }
 
     /**
@@ -604,10 +605,6 @@ final class MergeResource {
                         .message()
                         .filter(text -> !text.isBlank())
                         .orElseGet(() -> message(review));
-        return withReason(message, Checks.reason(requested.reason()));
-    }
-
-    private static String withReason(String message, String reason) {
-        return reason.isEmpty() ? message : (message + "\n\nReason: " + reason).strip();
+        return CheckResult.withReason(message, CheckResult.reason(requested.reason()));
     }
 }

@@ -7,8 +7,10 @@ import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.catalog.GraphSettings;
 import dev.hedgerow.core.catalog.GraphViews;
 import dev.hedgerow.core.change.Captions;
-import dev.hedgerow.core.stored.GraphQueries;
-import dev.hedgerow.core.stored.SavedQuery;
+import dev.hedgerow.database.host.CheckResult;
+import dev.hedgerow.database.host.CheckRunner;
+import dev.hedgerow.database.host.GraphQueries;
+import dev.hedgerow.database.host.SavedQuery;
 import dev.hedgerow.graph.Commit.Difference;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.Graph;
@@ -23,12 +25,10 @@ import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HeapSize;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Violation;
-import dev.hedgerow.query.Comparison;
 import dev.hedgerow.query.Queries;
 import dev.hedgerow.query.QueryRequest;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.store.Store;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -40,9 +40,6 @@ import java.util.function.Supplier;
  * decisions stay the same.
  */
 final class ReviewEffects {
-    /** For the result of a merge in memory, which takes longer than a query if it is large. */
-    public static final Duration MERGE_TIMEOUT = Duration.ofMinutes(5);
-
     static final MergePreview.Page NONE =
             new MergePreview.Page(Difference.Selection.first(0), 0, Optional.empty()).visible();
 
@@ -98,13 +95,6 @@ final class ReviewEffects {
         }
     }
 
-    /** What the checks have found on the merge of two commits. */
-    private record Checked(CommitTimestamp from, CommitTimestamp into, Checks.Result result) {
-        boolean isAbout(Effect effect) {
-            return effect.from().equals(from) && effect.into().equals(into);
-        }
-    }
-
     ReviewEffects(Core core, Checks checks) {
         this.checks = checks;
         this.core = core;
@@ -146,26 +136,25 @@ final class ReviewEffects {
             var key = new Key(graph.id(), review);
             long epoch = target.lineage().epoch();
             Map<String, String> captions = GraphSettings.captions(store, graph.id());
-            var heads =
-                    new Checked(graph.sourceCommit(merge), target.commit(), Checks.Result.PASSED);
+            CommitTimestamp from = graph.sourceCommit(merge);
             Optional<Effect> known =
                     Optional.ofNullable(kept.getIfPresent(key))
                             .filter(each -> each.hasResolutionsOf(merge) && each.epoch() == epoch)
                             .filter(each -> each.captions().equals(captions))
                             .map(Kept::effect)
-                            .filter(heads::isAbout);
+                            .filter(each -> isAbout(each, from, target.commit()));
             if (!isFresh && known.filter(each -> !each.checks().isTransient()).isPresent()) {
                 return known;
             }
 
             Effect effect;
             try {
-                effect = compute(principal, graph, merge, heads, known);
+                effect = compute(principal, graph, merge, known);
             } catch (HedgerowException e) {
                 if (!isRefusal(e)) {
                     throw e;
                 }
-                effect = refused(heads.from(), heads.into(), e);
+                effect = refused(from, target.commit(), e);
             }
             kept.put(key, new Kept(merge, epoch, captions, effect));
             return Optional.of(effect);
@@ -181,7 +170,7 @@ final class ReviewEffects {
     long knownRows(Graph graph, String review, CommitTimestamp from, CommitTimestamp into) {
         return Optional.ofNullable(kept.getIfPresent(new Key(graph.id(), review)))
                 .map(Kept::effect)
-                .filter(effect -> effect.from().equals(from) && effect.into().equals(into))
+                .filter(effect -> isAbout(effect, from, into))
                 .stream()
                 .flatMap(effect -> GraphViews.counts(effect.counts()).values().stream())
                 .mapToLong(each -> each.inserted() + each.updated() + each.deleted())
@@ -252,71 +241,22 @@ final class ReviewEffects {
      * @param known an earlier result for these heads, of which only the checks can be outdated
      */
     private Effect compute(
-            Principal principal,
-            Graph graph,
-            MergeRequest merge,
-            Checked heads,
-            Optional<Effect> known) {
-        Checked checked = check(principal, graph, merge, heads);
+            Principal principal, Graph graph, MergeRequest merge, Optional<Effect> known) {
+        CheckRunner.Checked checked = checks.check(principal, graph, merge);
         Effect effect =
-                known.filter(each -> checked.isAbout(each) && !each.isRefused())
+                known.filter(each ->
+                                isAbout(each, checked.from(), checked.into()) && !each.isRefused())
                         .orElseGet(() ->
                                 core.preview(
                                         principal,
                                         graph,
                                         () -> unchecked(principal, graph, merge, checked.into())));
         return effect.with(
-                checked.isAbout(effect)
+                isAbout(effect, checked.from(), checked.into())
                         ? checked.result()
-                        : Checks.Result.notRun(
+                        : CheckResult.notRun(
                                 GraphQueries.all(graph, checked.into()),
                                 "The branch received a new commit while the merge was being computed: try again"));
-    }
-
-    /** Runs the checks of the target branch on the result of a merge. */
-    Checks.Result check(Principal principal, Graph graph, MergeRequest merge) {
-        return check(
-                        principal,
-                        graph,
-                        merge,
-                        new Checked(
-                                graph.sourceCommit(merge),
-                                graph.head(merge.into()),
-                                Checks.Result.PASSED))
-                .result();
-    }
-
-    /** Runs the checks on the newest commits, which can be later than the given heads. */
-    private Checked check(Principal principal, Graph graph, MergeRequest merge, Checked heads) {
-        List<SavedQuery> all = GraphQueries.all(graph, heads.into());
-        if (Checks.checks(all).isEmpty()) {
-            return heads;
-        }
-        try {
-            return core.preview(
-                    principal,
-                    graph,
-                    () -> {
-                        Comparison.Versions versions =
-                                queries.versions(graph, Optional.empty(), merge, MERGE_TIMEOUT);
-                        MergePreview merged = versions.merge().orElseThrow();
-                        return new Checked(
-                                merged.from(),
-                                merged.into(),
-                                checks.run(
-                                        principal,
-                                        graph,
-                                        merge.into(),
-                                        versions,
-                                        GraphQueries.all(graph, merged.into())));
-                    });
-        } catch (HedgerowException e) {
-            if (e.failure() != Failure.LIMIT_EXCEEDED) {
-                throw e;
-            }
-            String reason = "The result of the merge does not fit into memory. " + e.getMessage();
-            return new Checked(heads.from(), heads.into(), Checks.Result.notRun(all, reason));
-        }
     }
 
     /** A preview whose digest also covers what the text of a review calls its nodes. */
@@ -342,8 +282,8 @@ final class ReviewEffects {
                 preview.recreated(),
                 preview.inConflict(),
                 preview.violations(),
-                Checks.Result.PASSED,
-                Checks.changed(preview, before, all),
+                CheckResult.PASSED,
+                CheckRunner.changed(preview, before, all),
                 preview.describedSteps().stream().map(ReviewViews::schemaChange).toList(),
                 preview.datasets(),
                 preview.schemaSteps().isEmpty()
@@ -363,7 +303,7 @@ final class ReviewEffects {
                 Counts.NONE,
                 0,
                 List.of(new Violation(place, String.valueOf(reason.getMessage()))),
-                Checks.Result.PASSED,
+                CheckResult.PASSED,
                 List.of(),
                 List.of(),
                 List.of(),
@@ -384,9 +324,7 @@ final class ReviewEffects {
                 .toList();
     }
 
-    /** The request that runs a query of a graph at the expense of the caller. */
-    public static QueryRequest request(Principal principal, SavedQuery query) {
-        return query.request(Map.of(), true, Optional.empty(), QueryRequest.Limits.INTERACTIVE)
-                .chargedTo(principal.account());
+    private static boolean isAbout(Effect effect, CommitTimestamp from, CommitTimestamp into) {
+        return effect.from().equals(from) && effect.into().equals(into);
     }
 }

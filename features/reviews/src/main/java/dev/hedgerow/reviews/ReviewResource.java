@@ -61,6 +61,7 @@ public final class ReviewResource {
     static final int MESSAGE_MAX = 2_000;
 
     private final Core core;
+    private final Checks checks;
     private final Authorizer authorizer;
     private final IdempotentExecutor once;
 
@@ -72,6 +73,7 @@ public final class ReviewResource {
 
     ReviewResource(Core core, Checks checks, Events events, ChangeInterpreter interpreter) {
         this.core = core;
+        this.checks = checks;
         this.interpreter = interpreter;
         this.approvals = new Approvals(core);
         this.audit = new ReviewAudit(core);
@@ -694,6 +696,10 @@ public final class ReviewResource {
                                     });
                             return id;
                         });
+    }
+
+    public Checks checks() {
+        return checks;
     }
 
     ChangeInterpreter interpreter() {

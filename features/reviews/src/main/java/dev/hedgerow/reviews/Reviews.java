@@ -23,7 +23,7 @@ public final class Reviews implements Feature {
     private final List<Route> routes;
 
     public Reviews(Core core, Events events, ChangeInterpreter interpreter) {
-        checks = new Checks(core.queries(), core.authorizer());
+        checks = new Checks(core);
         reviews = new ReviewResource(core, checks, events, interpreter);
 
         var changes = new ReviewChanges(core, reviews);

@@ -92,7 +92,8 @@ record RowReverts(
                         message,
                         principal.actor() + StandingBranches.AS_REVIEWER,
                         Optional.empty(),
-                        Optional.of(keys));
+                        Optional.of(keys),
+                        true);
         return RequestOperation.runIfLarge(
                 core.operations(),
                 principal.origin(),

@@ -113,11 +113,20 @@ record TokenVersions(
     }
 
     @Override
-    public Result merge(MergeRequest request, MergeRequest.Progress progress) {
+    public Result merge(MergeRequest request, String reason, MergeRequest.Progress progress) {
         if (request.source() != MergeRequest.Source.BRANCH) {
-            return directly(request, progress);
+            return directly(request, reason, progress);
         }
         Optional<StoredReview> review = reviews.findOpen(graph, request.from(), request.into());
+        if (!reason.isEmpty()) {
+            if (review.isPresent()) {
+                throw HedgerowException.of(
+                        Failure.WRONG_STATE,
+                        "Cannot merge with a reason: the review %s asks for this merge. Give the reason to 'hedgerow review merge'"
+                                .formatted(review.get().id()));
+            }
+            return directly(request, reason, progress);
+        }
         if (review.isPresent()) {
             return askAgain(request, review.get());
         }
@@ -125,7 +134,7 @@ record TokenVersions(
                         principal, Privilege.WRITE, graph.entry(), graph.branch(request.into()))
                 && Authorizer.mayCommit(principal, graph, request.into())) {
             try {
-                return directly(request, progress);
+                return directly(request, reason, progress);
             } catch (HedgerowException e) {
                 // The merge can need a further right, such as that to change the schema.
                 if (e.failure() != Failure.FORBIDDEN) {
@@ -136,7 +145,7 @@ record TokenVersions(
         return ask(request);
     }
 
-    private Result directly(MergeRequest request, MergeRequest.Progress progress) {
+    private Result directly(MergeRequest request, String reason, MergeRequest.Progress progress) {
         String verb = request.source().verb();
         return Result.of(
                 new ReviewAudit(core)
@@ -155,7 +164,7 @@ record TokenVersions(
                                                                 id(),
                                                                 request.into()),
                                                 request,
-                                                "",
+                                                reason,
                                                 progress)));
     }
 

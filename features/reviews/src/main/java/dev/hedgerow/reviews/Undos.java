@@ -88,7 +88,14 @@ record Undos(Core core, ReviewResource reviews) {
                         title,
                         principal.actor(),
                         Optional.empty());
-        var _ = core.commits().revertTo(principal, graph, revert, before.toString(), _ -> {});
+        var _ =
+                core.commits()
+                        .revertTo(
+                                principal,
+                                graph,
+                                revert.revertingChecks(true),
+                                before.toString(),
+                                _ -> {});
         String message =
                 "Restores the rows that the merge %s of %s changed. The schema %s."
                         .formatted(merge, review.from(), schemaStays ? "stays" : "returns too");

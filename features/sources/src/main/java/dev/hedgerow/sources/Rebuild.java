@@ -13,9 +13,10 @@ import dev.hedgerow.connectors.TableRows;
 import dev.hedgerow.core.access.Authorizer;
 import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.catalog.GraphViews;
-import dev.hedgerow.core.stored.GraphQueries;
-import dev.hedgerow.core.stored.SavedQuery;
-import dev.hedgerow.core.stored.SavedQuery.Kind;
+import dev.hedgerow.database.host.CheckResult;
+import dev.hedgerow.database.host.GraphQueries;
+import dev.hedgerow.database.host.SavedQuery;
+import dev.hedgerow.database.host.SavedQuery.Kind;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Commit;
@@ -36,7 +37,6 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.operations.Steps;
 import dev.hedgerow.query.Queries;
-import dev.hedgerow.reviews.Checks;
 import dev.hedgerow.reviews.ReviewResource;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.Schemas;
@@ -469,7 +469,7 @@ final class Rebuild {
         Queries queries = context.core().queries();
         var at = new ViewAddress.AtCommit(head);
         var _ = queries.awaitVectors(graph, at, CHECK_TIMEOUT, false);
-        Checks.Result result =
+        CheckResult result =
                 operation
                         .checks()
                         .run(

@@ -190,7 +190,16 @@ record ImportLoad(
     private String merge(Graph graph) {
         MergeRequest merge = MergeRequest.of(draft, branch(), principal.actor()).message(message());
         CommitPolicy policy = core.authorizer().guard(principal, graph, branch()).ofMerge();
-        MergeOutcome outcome = core.merge(policy, principal, graph, merge, _ -> folder.checkOpen());
+        MergeOutcome outcome =
+                reviews.checks()
+                        .merge(
+                                policy,
+                                principal,
+                                graph,
+                                merge,
+                                "",
+                                "import through a review, and merge it with a reason",
+                                _ -> folder.checkOpen());
         if (outcome instanceof MergeOutcome.Conflicts) {
             throw HedgerowException.of(
                     Failure.TRANSACTION_CONFLICT,

@@ -248,4 +248,12 @@ public sealed interface Change {
      */
     record OfEdge(Kind kind, EntityKey.EdgeKey key, Optional<Edge> before, Optional<Edge> after)
             implements Change {}
+
+    /** The change without the old entity, which is enough to apply it. */
+    default Change withoutBefore() {
+        return switch (this) {
+            case OfNode node -> new OfNode(node.kind(), node.key(), Optional.empty(), node.after());
+            case OfEdge edge -> new OfEdge(edge.kind(), edge.key(), Optional.empty(), edge.after());
+        };
+    }
 }

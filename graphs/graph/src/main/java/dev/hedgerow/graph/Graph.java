@@ -527,9 +527,14 @@ public final class Graph {
         return merger.base(from, into);
     }
 
-    /** The newest commit that a merge of a branch would bring now. */
+    /** The newest commit that a merge would bring now, or the one that is picked or reverted. */
     public CommitTimestamp sourceCommit(MergeRequest request) {
-        return request.part().map(MergeRequest.Part::upTo).orElseGet(() -> head(request.from()));
+        return request.part()
+                .map(MergeRequest.Part::upTo)
+                .orElseGet(() ->
+                        request.source() == MergeRequest.Source.BRANCH
+                                ? head(request.from())
+                                : commit(ViewAddress.parse(request.from())));
     }
 
     /**
@@ -615,6 +620,11 @@ public final class Graph {
     /** Makes a transaction conflict with other commits of a branch, even if it has written one. */
     public void excludeCommits(Transaction tx, String branch) {
         branches.excludeCommits(tx, branch);
+    }
+
+    /** Makes a transaction conflict with the commits that change a stored query of a branch. */
+    public void excludeChangesOfQueries(Transaction tx, String branch) {
+        branches.excludeChangesOfQueries(tx, branch);
     }
 
     /**

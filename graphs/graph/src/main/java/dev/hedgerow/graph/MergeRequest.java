@@ -294,6 +294,7 @@ public record MergeRequest(
      * @param message at most 4,096 characters; empty for a default message
      * @param part the rows to revert, if not all; {@code at} can then be any state that the branch
      *     contains
+     * @param revertsChecks whether the checks that the branch has now are reverted too
      */
     public record RevertTo(
             String branch,
@@ -302,7 +303,8 @@ public record MergeRequest(
             String message,
             String actor,
             Optional<IdempotencyKey> idempotencyKey,
-            Optional<Set<EntityKey>> part) {
+            Optional<Set<EntityKey>> part,
+            boolean revertsChecks) {
         public RevertTo(
                 String branch,
                 ViewAddress at,
@@ -310,7 +312,11 @@ public record MergeRequest(
                 String message,
                 String actor,
                 Optional<IdempotencyKey> idempotencyKey) {
-            this(branch, at, ifHead, message, actor, idempotencyKey, Optional.empty());
+            this(branch, at, ifHead, message, actor, idempotencyKey, Optional.empty(), false);
+        }
+
+        public RevertTo revertingChecks(boolean reverts) {
+            return new RevertTo(branch, at, ifHead, message, actor, idempotencyKey, part, reverts);
         }
 
         /** A revert without conditions. */

@@ -51,6 +51,9 @@ public final class HistoryCommands {
         @Option(names = "--if-head", paramLabel = "COMMIT")
         Optional<String> ifHead = Optional.empty();
 
+        @Option(names = "--reason", paramLabel = "TEXT")
+        Optional<String> reason = Optional.empty();
+
         @Option(
                 names = {"-m", "--message"},
                 paramLabel = "TEXT")
@@ -169,17 +172,27 @@ public final class HistoryCommands {
             @Parameters(index = "0", paramLabel = "GRAPH[@BRANCH]") GraphAddress graphAddress,
             @Parameters(index = "1", arity = "0..1", paramLabel = "COMMIT") Optional<String> commit,
             @Option(names = "--to", paramLabel = "TIME|COMMIT|TAG") Optional<String> to,
+            @Option(names = "--revert-checks") boolean revertsChecks,
             @Mixin PickOptions options) {
+        if (revertsChecks && to.isEmpty()) {
+            throw UsageErrors.of(
+                    "Cannot use --revert-checks without --to: the revert of one commit undoes all of it");
+        }
         if (commit.isPresent() == to.isPresent()) {
             throw UsageErrors.of(
                     "Specify either the commit to undo, or --to with the state to return to");
         }
         return to.isPresent()
-                ? revertTo(graphAddress, to.get(), options)
+                ? revertTo(graphAddress, to.get(), revertsChecks, options)
                 : pick(Pick.REVERT, graphAddress, commit.orElseThrow(), options);
     }
 
-    private int revertTo(GraphAddress address, String to, PickOptions options) {
+    private int revertTo(
+            GraphAddress address, String to, boolean revertsChecks, PickOptions options) {
+        if (options.reason.isPresent()) {
+            throw UsageErrors.of(
+                    "Cannot combine --to with --reason: reverting to a state runs no checks");
+        }
         if (options.take.isPresent() || options.resolve != null) {
             throw UsageErrors.of(
                     "Cannot combine --to with --take or --resolve: reverting to a state causes no conflicts");
@@ -190,7 +203,8 @@ public final class HistoryCommands {
                         Optional.of(address.branch()),
                         options.ifHead,
                         options.message,
-                        Optional.of(options.preview));
+                        Optional.of(options.preview),
+                        Optional.of(revertsChecks));
         WriteResult result;
         try (var bar = new ProgressBar(session.terminal(), session.environment().clock())) {
             result =
@@ -227,12 +241,18 @@ public final class HistoryCommands {
                         Optional.ofNullable(options.resolve).map(Conflicts::parsed),
                         options.take,
                         options.ifHead,
-                        options.message);
+                        options.message,
+                        options.reason);
         GraphClient calls = session.server().graph(graphAddress.graph());
         var merges = new MergeCommands(session);
         boolean reverts = kind == Pick.REVERT;
         if (options.preview) {
-            if (Stream.of(pick.take(), pick.resolutions(), pick.ifHead(), pick.message())
+            if (Stream.of(
+                            pick.take(),
+                            pick.resolutions(),
+                            pick.ifHead(),
+                            pick.message(),
+                            pick.reason())
                     .anyMatch(Optional::isPresent)) {
                 throw UsageErrors.of(
                         "Cannot combine --dry-run with options for conflicts or for the commit: a dry run resolves and commits nothing");

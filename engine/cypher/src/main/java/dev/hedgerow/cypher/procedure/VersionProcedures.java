@@ -96,10 +96,10 @@ final class VersionProcedures {
                         "Creates a tag. Option: `at`."),
                 command(
                         "hedgerow.merge(from: STRING, options?: MAP) YIELD outcome: STRING, commit: STRING, review: STRING, conflicts: LIST",
-                        "Merges a branch, or opens a review if the caller may not. Options: `into`, `message`, `ifFrom`, `dryRun`."),
+                        "Merges a branch, or opens a review if the caller may not. Options: `into`, `message`, `reason`, `ifFrom`, `dryRun`."),
                 command(
-                        "hedgerow.revert(commit: STRING) YIELD outcome: STRING, commit: STRING, conflicts: LIST",
-                        "Undoes one commit of the session's branch."));
+                        "hedgerow.revert(commit: STRING, options?: MAP) YIELD outcome: STRING, commit: STRING, conflicts: LIST",
+                        "Undoes one commit of the session's branch. Option: `reason`."));
     }
 
     private static Procedure command(String signature, String description) {

@@ -65,6 +65,8 @@ public final class Engine {
     private final ChangeRule changeRule;
     private final Watchdog watchdog;
     private final Projections projections;
+    private final CheckRunner checks;
+    private final CheckedMerges merges;
     private final ReentrantLock closing = new ReentrantLock();
 
     @GuardedBy("closing")
@@ -108,6 +110,8 @@ public final class Engine {
         operations.onFailure(changeRule::cleanUpAfter);
         watchdog = new Watchdog(environment);
         projections = new Projections(queries, settings.workingBytes() / 2, environment);
+        checks = new CheckRunner(this);
+        merges = new CheckedMerges(this);
     }
 
     /**
@@ -291,12 +295,21 @@ public final class Engine {
         return address;
     }
 
+    public CheckRunner checks() {
+        return checks;
+    }
+
+    public CheckedMerges merges() {
+        return merges;
+    }
+
     /**
-     * Merges. A large merge is an operation, which shows progress and can be cancelled.
+     * Merges for a caller that has run the checks itself; others use {@link #merges}. A large merge
+     * is an operation, which shows progress and can be cancelled.
      *
      * @param progress an exception from it ends a large merge, and nothing is written
      */
-    public MergeOutcome merge(
+    public MergeOutcome mergeUnchecked(
             CommitPolicy policy,
             Origin origin,
             String account,

@@ -43,15 +43,17 @@ record ProgramVersions(Program program, Graph graph) implements VersionControl {
     }
 
     @Override
-    public Result merge(MergeRequest request, MergeRequest.Progress progress) {
+    public Result merge(MergeRequest request, String reason, MergeRequest.Progress progress) {
         return Result.of(
                 program.engine()
+                        .merges()
                         .merge(
                                 TRUSTED,
                                 program.origin(),
                                 program.account(),
                                 graph,
                                 request,
+                                CheckedMerges.Gate.ofProgram(request, reason),
                                 progress));
     }
 

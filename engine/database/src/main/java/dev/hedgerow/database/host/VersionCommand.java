@@ -59,13 +59,7 @@ final class VersionCommand {
                     case "hedgerow.branch.create" -> createBranch();
                     case "hedgerow.tag.create" -> createTag();
                     case "hedgerow.merge" -> merge(progress);
-                    case "hedgerow.revert" ->
-                            row(
-                                    versions.merge(
-                                            MergeRequest.of(command.subject(), branch, actor)
-                                                    .source(MergeRequest.Source.REVERT),
-                                            progress),
-                                    "reverted");
+                    case "hedgerow.revert" -> revert(progress);
                     default -> throw new IllegalArgumentException(command.procedure());
                 };
         return command.columns().values().stream().<@Nullable Object>map(row::get).toList();
@@ -121,7 +115,8 @@ final class VersionCommand {
     }
 
     private Map<String, Object> merge(MergeRequest.Progress progress) {
-        allowOnly("into", "message", "ifFrom", "dryRun");
+        allowOnly("into", "message", "reason", "ifFrom", "dryRun");
+        String reason = CheckResult.reason(text("reason"));
         String into = text("into").orElse(branch);
         if (into.equals(command.subject())) {
             throw invalid(
@@ -136,9 +131,21 @@ final class VersionCommand {
                                                 () -> invalid("'ifFrom' must be a commit id.")));
         MergeRequest request =
                 MergeRequest.of(command.subject(), into, actor)
-                        .message(text("message").orElse(""))
+                        .message(CheckResult.withReason(text("message").orElse(""), reason))
                         .ifHeads(new MergeRequest.Heads(ifFrom, Optional.empty()));
-        return isPreview() ? preview(request) : row(versions.merge(request, progress), "merged");
+        return isPreview()
+                ? preview(request)
+                : row(versions.merge(request, reason, progress), "merged");
+    }
+
+    private Map<String, Object> revert(MergeRequest.Progress progress) {
+        allowOnly("reason");
+        String reason = CheckResult.reason(text("reason"));
+        MergeRequest request =
+                MergeRequest.of(command.subject(), branch, actor)
+                        .source(MergeRequest.Source.REVERT)
+                        .message(CheckResult.withReason("", reason));
+        return row(versions.merge(request, reason, progress), "reverted");
     }
 
     private boolean isPreview() {

@@ -30,8 +30,10 @@ public interface VersionControl {
     /**
      * Merges or reverts. For a branch that the caller may not merge, it opens a review instead. It
      * never merges an open review.
+     *
+     * @param reason to merge although a check fails; may be empty
      */
-    Result merge(MergeRequest request, MergeRequest.Progress progress);
+    Result merge(MergeRequest request, String reason, MergeRequest.Progress progress);
 
     /** When a branch is deleted; an empty component keeps the default for its name. */
     record Lifetime(Optional<Integer> ttlSeconds, Optional<Boolean> deleteOnMerge) {}

@@ -61,15 +61,15 @@ public record CommitGuard(
     }
 
     /**
-     * A merge, cherry-pick or revert without a review runs no checks, so on a protected branch it
-     * has an entry in the audit log.
+     * On a protected branch, a merge, cherry-pick or revert without a review has an entry in the
+     * audit log.
      */
     public Consumer<Transaction> unreviewed(String verb, String result) {
         return tx -> {
             if (graph.findBranch(tx.snapshot(), branch)
                     .filter(into -> into.rules().isProtected())
                     .isPresent()) {
-                String action = verb + " without review and checks";
+                String action = verb + " without review";
                 authorizer
                         .audit()
                         .record(tx, principal, action, graph.entry().name(), branch, result);

@@ -2,11 +2,11 @@ package dev.hedgerow.core.apply;
 
 import dev.hedgerow.core.route.Call;
 import dev.hedgerow.core.stored.GqFiles;
-import dev.hedgerow.core.stored.GraphQueries;
-import dev.hedgerow.core.stored.SavedQuery;
-import dev.hedgerow.core.stored.SavedQuery.Kind;
 import dev.hedgerow.cypher.Cypher;
 import dev.hedgerow.database.host.ApplyToGraphs;
+import dev.hedgerow.database.host.GraphQueries;
+import dev.hedgerow.database.host.SavedQuery;
+import dev.hedgerow.database.host.SavedQuery.Kind;
 import dev.hedgerow.files.CypherScript;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;

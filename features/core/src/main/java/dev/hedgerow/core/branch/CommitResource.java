@@ -24,7 +24,6 @@ import dev.hedgerow.core.route.Reply;
 import dev.hedgerow.core.route.Route;
 import dev.hedgerow.core.row.RowResource;
 import dev.hedgerow.core.row.RowViews;
-import dev.hedgerow.core.stored.GraphQueries;
 import dev.hedgerow.database.host.Engine;
 import dev.hedgerow.database.host.RequestOperation;
 import dev.hedgerow.graph.Change;
@@ -214,12 +213,13 @@ public final class CommitResource {
         boolean isName = !body.at().isEmpty() && Character.isLetter(body.at().charAt(0));
         var revert =
                 new MergeRequest.RevertTo(
-                        branch,
-                        ViewAddress.parse(isName ? body.at() : branch + "@" + body.at()),
-                        body.ifHead().map(Parameters::commit),
-                        body.message().orElse(""),
-                        principal.actor(),
-                        once.commitKey(principal, call.key()));
+                                branch,
+                                ViewAddress.parse(isName ? body.at() : branch + "@" + body.at()),
+                                body.ifHead().map(Parameters::commit),
+                                body.message().orElse(""),
+                                principal.actor(),
+                                once.commitKey(principal, call.key()))
+                        .revertingChecks(body.revertChecks().orElse(false));
         if (body.dryRun().orElse(false)) {
             Graph graph =
                     authorizer.graph(
@@ -240,7 +240,8 @@ public final class CommitResource {
                         () -> graph.previewRevertTo(revert));
         WriteResult result = RowViews.previewed(graph, revert.branch(), preview);
         return hasQueries(preview.counts())
-                ? result.withQueries(queries(graph, preview.head(), revert.at()))
+                ? result.withQueries(
+                        queries(graph, preview.head(), revert.at(), !revert.revertsChecks()))
                 : result;
     }
 
@@ -249,10 +250,11 @@ public final class CommitResource {
     }
 
     /** The listed rows are only the first ones, so the queries are compared themselves. */
-    private static List<String> queries(Graph graph, CommitTimestamp from, ViewAddress to) {
+    private static List<String> queries(
+            Graph graph, CommitTimestamp from, ViewAddress to, boolean keepsChecks) {
         try (GraphView before = graph.view(new ViewAddress.AtCommit(from));
                 GraphView after = graph.view(to)) {
-            return GraphQueries.changes(before, after);
+            return QueryChanges.between(before, after, keepsChecks);
         }
     }
 
@@ -302,7 +304,11 @@ public final class CommitResource {
         List<Commit> last = RowViews.withPrevious(graph, branch, commit);
         return hasQueries(revert.counts()) && last.size() == 2
                 ? result.withQueries(
-                        queries(graph, last.getLast().id(), new ViewAddress.AtCommit(commit)))
+                        queries(
+                                graph,
+                                last.getLast().id(),
+                                new ViewAddress.AtCommit(commit),
+                                false))
                 : result;
     }
 }

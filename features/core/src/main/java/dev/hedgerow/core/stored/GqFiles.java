@@ -1,9 +1,10 @@
 package dev.hedgerow.core.stored;
 
-import dev.hedgerow.core.stored.SavedQuery.Kind;
-import dev.hedgerow.core.stored.SavedQuery.Parameters;
 import dev.hedgerow.cypher.Cypher;
 import dev.hedgerow.cypher.Declaration;
+import dev.hedgerow.database.host.SavedQuery;
+import dev.hedgerow.database.host.SavedQuery.Kind;
+import dev.hedgerow.database.host.SavedQuery.Parameters;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;

@@ -1,11 +1,13 @@
 package dev.hedgerow.core.stored;
 
 import dev.hedgerow.core.access.Principal;
-import dev.hedgerow.core.cypher.ParameterBinder;
-import dev.hedgerow.core.stored.SavedQuery.Kind;
-import dev.hedgerow.core.stored.SavedQuery.Parameters;
 import dev.hedgerow.cypher.Cypher;
 import dev.hedgerow.cypher.PreparedQuery;
+import dev.hedgerow.database.host.GraphQueries;
+import dev.hedgerow.database.host.ParameterBinder;
+import dev.hedgerow.database.host.SavedQuery;
+import dev.hedgerow.database.host.SavedQuery.Kind;
+import dev.hedgerow.database.host.SavedQuery.Parameters;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.ViewAddress;

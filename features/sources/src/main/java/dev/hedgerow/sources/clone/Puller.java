@@ -2,12 +2,12 @@ package dev.hedgerow.sources.clone;
 
 import dev.hedgerow.api.Source;
 import dev.hedgerow.core.Core;
-import dev.hedgerow.core.KeyedLock;
 import dev.hedgerow.core.access.AccessTokens;
 import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.route.Call;
 import dev.hedgerow.core.route.Progress;
 import dev.hedgerow.database.host.Engine;
+import dev.hedgerow.database.host.KeyedLock;
 import dev.hedgerow.database.host.RequestOperation;
 import dev.hedgerow.egress.AllowedLocations;
 import dev.hedgerow.exports.ExportReader;

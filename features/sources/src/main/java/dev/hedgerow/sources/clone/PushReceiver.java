@@ -345,7 +345,15 @@ final class PushReceiver {
                         core.store(),
                         graph,
                         name,
-                        core.merge(policy, caller, graph, merge, operation::progress));
+                        reviews.checks()
+                                .merge(
+                                        policy,
+                                        caller,
+                                        graph,
+                                        merge,
+                                        "",
+                                        "push to another branch, and merge that with a reason",
+                                        operation::progress));
         return true;
     }
 

@@ -283,6 +283,11 @@ public final class Branches {
         tx.addReadConflict(new BranchKeys(graphContext.id(), number).head());
     }
 
+    public void excludeChangesOfQueries(Transaction tx, String name) {
+        long number = BranchRecord.read(tx, graphContext.id(), name).number();
+        tx.addReadConflict(new BranchKeys(graphContext.id(), number).rows(Schema.QUERY));
+    }
+
     public Store.Watch watch(String name) {
         try (var now = graphContext.store().snapshot()) {
             long number = BranchRecord.readable(now, graphContext.id(), name).number();

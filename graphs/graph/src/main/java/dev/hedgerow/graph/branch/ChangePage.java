@@ -8,7 +8,6 @@ import dev.hedgerow.graph.storage.Ref.EdgeRef;
 import dev.hedgerow.graph.storage.Sizes;
 import dev.hedgerow.kernel.HeapBudget;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.Tuple;
@@ -81,12 +80,6 @@ public final class ChangePage {
             return;
         }
         Change added = change.get();
-        if (selection.equals(Selection.ALL)) {
-            added = Schema.isSystem(added.key().type()) ? added : withoutBefore(added);
-            ResourceAccount.current().reserve(added.heapBytes());
-            kept.put(position, added);
-            return;
-        }
         long size = Sizes.of(added);
         Sizes.charge(size);
         bytes += size;
@@ -100,15 +93,6 @@ public final class ChangePage {
             bytes -= freed;
             end = last.getKey();
         }
-    }
-
-    private static Change withoutBefore(Change change) {
-        return switch (change) {
-            case Change.OfNode node ->
-                    new Change.OfNode(node.kind(), node.key(), Optional.empty(), node.after());
-            case Change.OfEdge edge ->
-                    new Change.OfEdge(edge.kind(), edge.key(), Optional.empty(), edge.after());
-        };
     }
 
     /**

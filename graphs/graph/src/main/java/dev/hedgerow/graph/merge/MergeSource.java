@@ -411,22 +411,22 @@ sealed interface MergeSource {
         private final MergeRequest request;
         private final BranchOverlay earlier;
         private final Optional<Set<EntityKey>> part;
+        private final boolean revertsChecks;
         private final BranchOverlay base;
         private final SchemaMerge.Result schema;
 
-        /**
-         * @param part the rows that return, if not all; the schema then stays
-         */
+        /** If only a part of the rows returns, the schema stays. */
         OfEarlierState(
                 GraphContext context,
                 MergeRequest request,
                 MergeTarget target,
                 BranchOverlay earlier,
-                Optional<Set<EntityKey>> part) {
+                MergeRequest.RevertTo revert) {
             this.context = context;
             this.request = request;
             this.earlier = earlier;
-            this.part = part;
+            part = revert.part();
+            revertsChecks = revert.revertsChecks();
             base = target.snapshot(context);
             BranchRecord into = target.into();
             if (part.isEmpty() && base.logEntry(earlier.head()).isEmpty()) {
@@ -460,7 +460,25 @@ sealed interface MergeSource {
                 return part.get().stream().map(new KeyParser(schema.rows())::ref).allMatch(more);
             }
             return History.eachChangedSince(
-                    base, base.lineage().commonUntil(earlier.lineage()), more);
+                    base,
+                    base.lineage().commonUntil(earlier.lineage()),
+                    ref -> isKeptCheck(ref) || more.test(ref));
+        }
+
+        private boolean isKeptCheck(Ref ref) {
+            return !revertsChecks
+                    && ref.type() == Schema.QUERY.number()
+                    && base.get(space -> space.row(ref))
+                            .map(row -> context.rows(base.schemaVersion()).values(ref, row.value()))
+                            .filter(values ->
+                                    "check"
+                                            .equals(
+                                                    values.get(
+                                                            Schema.QUERY
+                                                                    .property("kind")
+                                                                    .orElseThrow()
+                                                                    .number())))
+                            .isPresent();
         }
 
         @Override

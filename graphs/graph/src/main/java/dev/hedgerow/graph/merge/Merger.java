@@ -143,7 +143,10 @@ public final class Merger {
         // "restore" is the name in stored digests
         byte[] digest =
                 IdempotencyRecord.digestOf(
-                        "restore", request.branch(), request.at(), request.message());
+                        request.revertsChecks() ? "restore with checks" : "restore",
+                        request.branch(),
+                        request.at(),
+                        request.message());
         try (var earlier = BranchSnapshot.open(graphContext, request.at())) {
             Set<Failure> needLock = Set.of(Failure.LIMIT_EXCEEDED, Failure.TRANSACTION_CONFLICT);
             return switch (merge(task(request, earlier.layers()), digest, progress, needLock)) {
@@ -186,7 +189,7 @@ public final class Merger {
                 merge,
                 target ->
                         new MergeSource.OfEarlierState(
-                                graphContext, merge, target, earlier, request.part()));
+                                graphContext, merge, target, earlier, request));
     }
 
     private MergePreview preview(

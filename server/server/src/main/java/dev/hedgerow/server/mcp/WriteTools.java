@@ -109,7 +109,8 @@ final class WriteTools {
                             Optional.empty(),
                             call.optional("take"),
                             Optional.empty(),
-                            call.optional("message"));
+                            call.optional("message"),
+                            call.optional("reason"));
             return new Content(
                     ReadTools.fields(
                             call.send(MergeEndpoints.REVERT, new PickRequest(call.graph(), pick)),
@@ -117,10 +118,13 @@ final class WriteTools {
                             "commit",
                             "counts"));
         }
-        if (call.optional("take").or(() -> call.optional("message")).isPresent()) {
+        if (call.optional("take")
+                .or(() -> call.optional("message"))
+                .or(() -> call.optional("reason"))
+                .isPresent()) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "A dry run does not resolve conflicts or commit: remove the arguments 'take' and 'message'");
+                    "A dry run does not resolve conflicts or commit: remove the arguments 'take', 'message' and 'reason'");
         }
         var body =
                 new History.DryRunPick(
@@ -227,7 +231,7 @@ final class WriteTools {
                         Optional.empty(),
                         Optional.empty(),
                         call.optional("message"),
-                        Optional.empty());
+                        call.optional("reason"));
         try {
             Map<String, Object> result =
                     call.send(MergeEndpoints.MERGE, new MergeInGraph(call.graph(), body));

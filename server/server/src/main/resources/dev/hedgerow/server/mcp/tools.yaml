@@ -14,6 +14,7 @@ types:
   view: {type: string, description: "A branch, a tag, a commit (co_…) or a time, for example main or 2026-12-01"}
   branch: {type: string, description: "A branch name, for example agent/cleanup"}
   message: {type: string, maxLength: 2000, description: "What the change is, and why; people read it in the log"}
+  reason: {type: string, maxLength: 1000, description: "Overrides failed checks, for administrators. Give one only if the user asks for that"}
   key: {type: string, maxLength: 128, description: "A random string that makes retries safe: the write happens once"}
   counts:
     type: object
@@ -254,6 +255,7 @@ tools:
       dry_run: {type: boolean, optional: true, description: List changes and conflicts and write nothing}
       take: {type: string, optional: true, enum: [ours, theirs], description: "ours keeps the later value, theirs takes the one before the commit"}
       message: {is: message, optional: true}
+      reason: {is: reason, optional: true}
       idempotency_key: {is: key, optional: true}
     output:
       graph: {type: string}
@@ -344,6 +346,7 @@ tools:
           properties: {entity: {type: string}, property: {type: string}, take: {type: string, enum: [ours, theirs, base]}}
       take: {type: string, optional: true, enum: [ours, theirs], description: "ours keeps the branch `into`, theirs the branch `from`"}
       message: {is: message, optional: true}
+      reason: {is: reason, optional: true}
       idempotency_key: {is: key, optional: true}
     output:
       graph: {type: string}

@@ -243,7 +243,7 @@ final class AuditTest {
         String undo = leaves("open a review", "POST %s/undo".formatted(review), "").text("id");
         leaves("close a review", "POST /graphs/r/reviews/%s/close".formatted(undo), "");
         ok(server.cypher(server.token(), "r", "x", "CREATE (:Town {code: 'C'})"));
-        leaves("merge without review and checks", "POST /graphs/r/merge", "{'from': 'x'}");
+        leaves("merge without review", "POST /graphs/r/merge", "{'from': 'x'}");
         String empty = admin("POST /graphs/r/reviews", "{'from': 'x'}").text("id");
         leaves("merge a review", "POST /graphs/r/reviews/%s/merge".formatted(empty), "{}");
         leaves("delete a branch", "DELETE /graphs/r/branches/x", "");
@@ -259,11 +259,11 @@ final class AuditTest {
         String review = propose(server.token(), "r", "y", "CREATE (:Town {code: 'D'})");
         String picked =
                 leaves(
-                                "cherry-pick without review and checks",
+                                "cherry-pick without review",
                                 "POST /graphs/r/cherry-pick",
                                 "{'commit': '%s'}".formatted(effect(review, "fromCommit")))
                         .text("commit");
-        String reverted = "revert without review and checks";
+        String reverted = "revert without review";
         leaves(reverted, "POST /graphs/r/revert", "{'commit': '%s'}".formatted(picked));
         leaves(reverted, "POST /graphs/r/revert-to", "{'at': '%s'}".formatted(picked));
         leaves("close a review", "DELETE /graphs/r/branches/y", "");

@@ -1,7 +1,7 @@
-package dev.hedgerow.core.cypher;
+package dev.hedgerow.database.host;
 
 import dev.hedgerow.columns.SchemaValues;
-import dev.hedgerow.core.stored.SavedQuery.Parameters;
+import dev.hedgerow.database.host.SavedQuery.Parameters;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.SpellingSuggester;

@@ -1,6 +1,5 @@
-package dev.hedgerow.core.stored;
+package dev.hedgerow.database.host;
 
-import dev.hedgerow.core.cypher.ParameterBinder;
 import dev.hedgerow.cypher.Cypher;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.HedgerowException;
@@ -42,6 +41,12 @@ public record SavedQuery(
                         minCommit,
                         limits)
                 .in(language);
+    }
+
+    /** The request that runs it without arguments, at the expense of an account. */
+    public QueryRequest request(String account) {
+        return request(Map.of(), true, Optional.empty(), QueryRequest.Limits.INTERACTIVE)
+                .chargedTo(account);
     }
 
     /** A request without arguments, which can only be planned. */

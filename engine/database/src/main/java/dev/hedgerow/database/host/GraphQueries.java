@@ -1,9 +1,8 @@
-package dev.hedgerow.core.stored;
+package dev.hedgerow.database.host;
 
-import dev.hedgerow.core.change.ValueTexts;
-import dev.hedgerow.core.stored.SavedQuery.Kind;
-import dev.hedgerow.core.stored.SavedQuery.Parameters;
 import dev.hedgerow.cypher.Cypher;
+import dev.hedgerow.database.host.SavedQuery.Kind;
+import dev.hedgerow.database.host.SavedQuery.Parameters;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.files.SourceLocation;
@@ -28,7 +27,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -117,6 +115,16 @@ public final class GraphQueries {
         return all;
     }
 
+    /** Whether one of the queries is a check. This is cheaper than to list them. */
+    static boolean hasChecks(GraphView view) {
+        for (Node node : view.nodes(type(view))) {
+            if ("check".equals(node.properties().get("kind"))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** The name of the check that a change adds, alters or removes; empty for any other change. */
     public static Optional<String> changedCheck(Change change) {
         return change instanceof Change.OfNode node && node.key().type().equals(Schema.QUERIES)
@@ -126,40 +134,6 @@ public final class GraphQueries {
                         .map(SavedQuery::name)
                         .findFirst()
                 : Optional.empty();
-    }
-
-    /** What turns the queries of one view into those of another, as sentences, ordered by name. */
-    public static List<String> changes(GraphView from, GraphView to) {
-        var before = new TreeMap<String, SavedQuery>();
-        var after = new TreeMap<String, SavedQuery>();
-        all(from).forEach(query -> before.put(query.name(), query));
-        all(to).forEach(query -> after.put(query.name(), query));
-        var changes = new TreeMap<String, String>();
-        before.forEach((name, old) -> changes.put(name, "delete " + describe(old)));
-        after.forEach((name, next) -> {
-            SavedQuery old = before.get(name);
-            if (old == null) {
-                changes.put(name, "add " + describe(next));
-            } else if (upsert(old).equals(upsert(next))) {
-                changes.remove(name);
-            } else if (old.kind() == next.kind()) {
-                changes.put(name, "change " + describe(old));
-            } else {
-                changes.put(name, "replace %s with %s".formatted(describe(old), describe(next)));
-            }
-        });
-        return List.copyOf(changes.values());
-    }
-
-    private static String describe(SavedQuery query) {
-        String kind =
-                switch (query.kind()) {
-                    case SAVED -> "stored query";
-                    case WATCHED -> "watched query";
-                    case CHECK -> "check";
-                    case MUTATION -> "stored mutation";
-                };
-        return "the %s '%s'".formatted(kind, ValueTexts.visible(query.name()));
     }
 
     /** The queries after the given one, ordered by name. */

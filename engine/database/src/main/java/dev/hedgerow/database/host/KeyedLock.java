@@ -1,4 +1,4 @@
-package dev.hedgerow.core;
+package dev.hedgerow.database.host;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
