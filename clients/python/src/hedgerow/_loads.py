@@ -151,8 +151,6 @@ class Load:
         for id in taken - found.keys():
             by_id[id]["data"]["id"] = str(uuid.uuid4())
         for id, old in found.items():
-            data = by_id[id]["data"]
-            data["labels"] = [*dict.fromkeys(old["labels"] + data["labels"])]
             _update(by_id[id], old)
         return bool(found)
 
@@ -165,6 +163,12 @@ class Load:
 
         def is_equal(data: Mapping[str, Any], old: Mapping[str, Any]) -> bool:
             return "id" not in data and data["properties"].items() <= old["properties"].items()
+
+        def only(data: Mapping[str, Any], same: Mapping[str, Any]) -> str | None:
+            if len(same) > 1:
+                message = f"An edge matches {len(same)} parallel {data['type']} relationships"
+                raise _invalid(message, f'name one with {_networkx.ID}, or use mode="insert"')
+            return next(iter(same), None)
 
         groups = [group(edge["data"]["type"], edge) for edge in edges]
         stored: dict[Hashable, dict[str, Any]] = {each: {} for each in groups}
@@ -179,7 +183,7 @@ class Load:
         choices: list[Callable[[Any, dict[str, Any]], Any]] = [
             lambda data, same: data.get("id"),
             lambda data, same: next((id for id, old in same.items() if is_equal(data, old)), None),
-            lambda data, same: None if "id" in data else next(iter(same), None),
+            lambda data, same: None if "id" in data else only(data, same),
         ]
         for choice in choices:
             for edge, each in zip(edges, groups, strict=True):
@@ -189,9 +193,9 @@ class Load:
 
 
 def _update(row: dict[str, Any], old: Mapping[str, Any]) -> None:
-    """The row replaces all properties, so it must fail if another writer has changed one."""
+    """The row was matched by values, so it must fail if another writer has changed them."""
     row |= {"op": "update", "ifVersion": old["version"]}
-    row["data"] |= {"id": old["key"], "properties": old["properties"] | row["data"]["properties"]}
+    row["data"] |= {"id": old["key"]}
 
 
 def _invalid(message: str, fix: str = "") -> InvalidRequestError:

@@ -117,7 +117,7 @@ export function Problems({
     choices: Choices;
     choose: (choice: Partial<Choices>) => void;
 }) {
-    const repeated = choices.repeated ?? (choices.graph === undefined ? "LAST" : undefined);
+    const { repeated } = choices;
     return (
         <div className="list import-problems">
             {problems.map((problem) => {

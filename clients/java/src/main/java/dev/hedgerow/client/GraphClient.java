@@ -258,8 +258,13 @@ public final class GraphClient {
 
     /** Runs a query whose rows are read while the server computes them; the caller closes it. */
     public QueryRows rows(Query query) {
+        return rows(query, ValueForm.PLAIN);
+    }
+
+    /** The same with values in another form. */
+    public QueryRows rows(Query query, ValueForm form) {
         return QueryRows.open(
-                transport, QueryEndpoints.QUERY, new QueryInGraph(graph, ValueForm.PLAIN, query));
+                transport, QueryEndpoints.QUERY, new QueryInGraph(graph, form, query));
     }
 
     /** Previews a merge. Changes nothing. */

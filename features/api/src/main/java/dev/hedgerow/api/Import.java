@@ -45,8 +45,8 @@ public final class Import {
      *
      * @param graph an existing graph to import into
      * @param files options by file name. Those of a ZIP archive apply to the files in it
-     * @param repeated which of several rows with the same key counts. Without it, a new graph takes
-     *     the last one, and an existing graph rejects rows that differ
+     * @param repeated which of several rows with the same key counts. Without it, rows that differ
+     *     are rejected
      * @param missing what happens to a reference without a node: it is created with its key, or the
      *     relationship is left out
      * @param on the branch of {@code graph} that gets the rows; main by default

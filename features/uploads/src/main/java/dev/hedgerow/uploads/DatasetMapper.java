@@ -365,15 +365,16 @@ final class DatasetMapper implements TargetGraph {
         release.tables().forEach(table -> table.markDropped(rules));
         if (graph.isPresent()) {
             refusals.addAll(proposal.badCells());
-            // Earlier files have decided the keys and types, and nobody reads the notes of a daily
-            // job.
-            proposal.losses().stream()
-                    .filter(loss ->
-                            choices.repeated().isEmpty()
-                                    || loss.kind() != RowProblem.Kind.REPEATED_KEY)
-                    .map(loss -> violation(loss, proposal.referenceAdvice(loss)))
-                    .forEach(refusals::add);
         }
+        // For a graph that exists, earlier files have decided the keys and types, and nobody reads
+        // the notes of a daily job.
+        proposal.losses().stream()
+                .filter(loss ->
+                        loss.kind() == RowProblem.Kind.REPEATED_KEY
+                                ? choices.repeated().isEmpty()
+                                : graph.isPresent())
+                .map(loss -> violation(loss, proposal.referenceAdvice(loss)))
+                .forEach(refusals::add);
         if (!isOpen) {
             return converted(schema, proposal.rows(), new Format.Stored());
         }

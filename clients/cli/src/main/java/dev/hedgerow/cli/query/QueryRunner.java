@@ -45,10 +45,14 @@ public final class QueryRunner {
 
     /** Sends Cypher. A table names nodes by their captions, which come with typed values. */
     public int run(String graph, Query query) throws IOException {
+        var form =
+                format == ResultFormat.MARKDOWN
+                        ? QueryEndpoints.ValueForm.TYPED
+                        : QueryEndpoints.ValueForm.PLAIN;
         return isStreamed()
                 ? run(
                         () -> session.server().graph(graph).query(query),
-                        () -> session.server().graph(graph).rows(query))
+                        () -> session.server().graph(graph).rows(query, form))
                 : print(graph, query);
     }
 
@@ -74,13 +78,13 @@ public final class QueryRunner {
 
     /** Sends the request, and prints its whole result. */
     public int print(Supplier<QueryResult> request) {
+        QueryResult whole = QueryCancellation.run(session.server(), id, request);
+        if (session.json() && whole.truncated()) {
+            new RowPrinter(session.terminal()).warnOfTruncation(whole.rows().size());
+        }
         return session.answer(
-                QueryCancellation.run(session.server(), id, request),
+                whole,
                 result -> {
-                    if (format == ResultFormat.MARKDOWN) {
-                        new RowPrinter(session.terminal()).markdown(result);
-                        return;
-                    }
                     if (!result.columns().isEmpty()) {
                         ResultTable.table(result, Integer.MAX_VALUE).print(session.terminal());
                     }

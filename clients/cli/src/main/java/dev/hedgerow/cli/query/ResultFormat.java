@@ -15,7 +15,7 @@ public enum ResultFormat {
 
     /** Whether the rows are printed while the server computes them. */
     public boolean isStreamed() {
-        return this == CSV || this == JSONL;
+        return this != TABLE;
     }
 
     @Override

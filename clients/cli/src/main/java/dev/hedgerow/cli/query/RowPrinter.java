@@ -37,14 +37,24 @@ public final class RowPrinter {
     public void print(QueryRows rows, ResultFormat format) throws IOException {
         List<String> names =
                 rows.header().columns().stream().map(QueryResult.Column::name).toList();
-        long count = format == ResultFormat.CSV ? csv(rows, names) : lines(rows, names);
+        long count =
+                switch (format) {
+                    case CSV -> csv(rows, names);
+                    case JSONL -> lines(rows, names);
+                    case MARKDOWN -> markdown(rows, names);
+                    case TABLE -> throw new IllegalArgumentException("a table is not streamed");
+                };
         rows.summary()
                 .flatMap(QueryResult.Summary::warnings)
                 .orElse(List.of())
                 .forEach(each -> terminal.err().println("warning: " + each));
         if (rows.summary().filter(QueryResult.Summary::truncated).isPresent()) {
-            terminal.err().printf("hedgerow: the result was truncated to %,d rows%n", count);
+            warnOfTruncation(count);
         }
+    }
+
+    void warnOfTruncation(long rows) {
+        terminal.err().printf("hedgerow: the result was truncated to %,d rows%n", rows);
     }
 
     private long csv(QueryRows rows, List<String> names) throws IOException {
@@ -97,14 +107,15 @@ public final class RowPrinter {
         };
     }
 
-    /** Prints a Markdown table. */
-    public void markdown(QueryResult result) {
-        List<String> names = result.columns().stream().map(QueryResult.Column::name).toList();
+    private long markdown(QueryRows rows, List<String> names) throws IOException {
         terminal.out().println(line(names));
         terminal.out().println("|" + " --- |".repeat(names.size()));
-        for (List<@Nullable Object> row : result.rows()) {
-            terminal.out().println(line(row.stream().map(CellFormat::text).toList()));
+        long count = 0;
+        for (var row = rows.row(); row.isPresent(); row = rows.row()) {
+            terminal.out().println(line(row.get().stream().map(CellFormat::text).toList()));
+            check(++count);
         }
+        return count;
     }
 
     private static String line(List<String> cells) {

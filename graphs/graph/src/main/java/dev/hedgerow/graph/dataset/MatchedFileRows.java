@@ -676,13 +676,9 @@ final class MatchedFileRows implements FileRows {
         public Map<Integer, Object> onto(@Nullable Map<Integer, Object> row) {
             OpenRow own = OpenRow.of(target.type.rows().decode(mention.cells()));
             OpenRow old = row == null ? own : OpenRow.of(row);
-            // A graph file has all properties and labels, unless a table has given the row others.
-            // A node with only its key can be a mere end, as in an edge list.
-            boolean isWhole =
-                    target.table().equals(Dataset.GRAPH_FILES)
-                            && (syncs
-                                    || target.type.type() instanceof EdgeType
-                                    || own.properties().size() > 1);
+            // In a sync, a graph file has all properties and labels, unless a table has given the
+            // row others.
+            boolean isWhole = syncs && target.table().equals(Dataset.GRAPH_FILES);
             var values = new HashMap<String, Object>(isWhole ? Map.of() : old.properties());
             shape.columns().forEach(values::remove);
             retired.forEach(values::remove);

@@ -6,11 +6,13 @@ import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.TypeRowCodec;
+import dev.hedgerow.graph.write.OpenPatch;
 import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.ElementVector;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.KeyCodec;
+import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.RowCheck;
 import dev.hedgerow.schema.Values;
@@ -57,6 +59,7 @@ public final class BatchEncoder {
     private final List<List<ElementVector>> ends = new ArrayList<>();
     private final TupleWriter out = new TupleWriter();
     private @Nullable ElementVector id;
+    private final boolean isPatch;
     private boolean hasGeneratedId;
     private boolean isComplete = true;
     private int given;
@@ -74,6 +77,7 @@ public final class BatchEncoder {
         this.mode = mode;
         this.ids = ids;
         sortPrefix = LoadedType.sortPrefix(type);
+        isPatch = mode == LoadRequest.Mode.MERGE && OpenRow.isOpen(type);
     }
 
     /** Checks the columns; empty if they do not fit the type in a way that concerns all rows. */
@@ -136,7 +140,11 @@ public final class BatchEncoder {
                 .forEach(property ->
                         Optional.ofNullable(columns.get(property.number())).ifPresent(ownKey::add));
         given = columns.size();
-        givenNumbers = Tuple.of(Tuple.ofAll(List.copyOf(columns.keySet()))).encode();
+        var numbers = new ArrayList<>(columns.keySet());
+        if (isPatch) {
+            numbers.add(OpenPatch.REMOVED);
+        }
+        givenNumbers = Tuple.of(Tuple.ofAll(numbers)).encode();
     }
 
     private boolean checkEnd(RowCheck end, List<RawVector> raw) {
@@ -163,8 +171,9 @@ public final class BatchEncoder {
     public boolean add(int row, int file, LoadSorter sorter) {
         boolean getsId = hasGeneratedId && (id == null || id.isNull(row));
         RowOperation op = getsId ? RowOperation.INSERT : mode.op();
-        boolean isPart = LoadedRow.isPartial(op, given, type);
+        boolean isPart = isPatch || LoadedRow.isPartial(op, given, type);
         if (irregular.get(row)
+                || (isPatch && removesProperties(row))
                 || !(isPart || isComplete)
                 || (getsId && mode == LoadRequest.Mode.SYNC)
                 || !writeKey(row, getsId)) {
@@ -184,6 +193,11 @@ public final class BatchEncoder {
                         isComplete,
                         out.bytes()));
         return true;
+    }
+
+    private boolean removesProperties(int row) {
+        RawVector properties = batch.values().get(OpenPatch.PROPERTIES);
+        return properties != null && !OpenPatch.removed(properties.raw(row)).isEmpty();
     }
 
     private boolean writeKey(int row, boolean getsId) {

@@ -15,6 +15,7 @@ import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.graph.write.Constraints;
+import dev.hedgerow.graph.write.OpenPatch;
 import dev.hedgerow.graph.write.TypedRow;
 import dev.hedgerow.graph.write.UnreadRows;
 import dev.hedgerow.kernel.ResourceAccount;
@@ -379,7 +380,13 @@ public final class LoadWriter implements AutoCloseable {
         if (match.before().isPresent()) {
             byte[] before = match.before().get().value();
             return row.whole(
-                    type.encode(TypedRow.updated(type.type().shape(), type.decode(before), given)));
+                    type.encode(
+                            OpenPatch.applied(
+                                    type.check(),
+                                    type.decode(before),
+                                    given,
+                                    row.location(),
+                                    violations)));
         }
         return switch (type.check().complete(given, row.location())) {
             case RowCheck.Row(Map<Integer, @Nullable Object> values) ->

@@ -8,16 +8,19 @@ import dev.hedgerow.graph.storage.Ref.EdgeRef;
 import dev.hedgerow.graph.storage.Ref.NodeRef;
 import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.graph.write.Constraints;
+import dev.hedgerow.graph.write.OpenPatch;
 import dev.hedgerow.graph.write.TypedRow;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.EntityType;
+import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.Reader.Entry;
 import dev.hedgerow.store.Tuple;
 import dev.hedgerow.store.TupleWriter;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,8 +44,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Keys are tuples, so nodes sort before relationships, and relationships by source. Only a
  * conditional row has a version. Only a <i>partial</i> row, which leaves other properties as they
- * are stored, has the tuple with the numbers of its properties. In its place, a {@linkplain
- * #validated validated} row has its unique entry.
+ * are stored, has the tuple with the numbers of its properties, followed by the names that an
+ * {@link OpenPatch} removes. In its place, a {@linkplain #validated validated} row has its unique
+ * entry.
  *
  * <p>The flags hold what the input asks for, such as {@link #mustBeAbsent}, and {@link LoadWriter}
  * finds out what that changes. The records exist only in temporary files.
@@ -104,13 +108,24 @@ public final class LoadedRow {
                     BranchOverlay.TOMBSTONE);
         }
         byte[] row = type.encode(TypedRow.over(Map.of(), given));
-        if (!isPartial(typed.op(), given.size(), type.type())) {
+        boolean isPatch = given.containsKey(OpenPatch.REMOVED);
+        if (!isPatch && !isPartial(typed.op(), given.size(), type.type())) {
             return value(precondition(typed.op()), location, typed.ifVersion(), row);
         }
         var part = new TupleWriter();
-        part.element(Tuple.ofAll(List.copyOf(given.keySet())));
+        part.element(
+                Tuple.ofAll(List.copyOf(given.keySet()))
+                        .with(Tuple.ofAll(OpenRow.names(given.get(OpenPatch.REMOVED)))));
         part.encoded(row, 0, row.length);
-        return value(precondition(typed.op()) | PARTIAL, location, typed.ifVersion(), part.bytes());
+        boolean isComplete =
+                isPatch
+                        && given.get(OpenRow.LABELS) != null
+                        && given.get(OpenRow.PROPERTIES) != null;
+        return value(
+                precondition(typed.op()) | PARTIAL | (isComplete ? COMPLETE : 0),
+                location,
+                typed.ifVersion(),
+                part.bytes());
     }
 
     /**
@@ -257,9 +272,14 @@ public final class LoadedRow {
                         .tuple(0);
         Map<Integer, Object> held = type.rows().decode(row());
         var given = new LinkedHashMap<Integer, @Nullable Object>();
+        var removed = new ArrayList<String>();
         for (int i = 0; i < numbers.size(); i++) {
-            int number = Math.toIntExact(numbers.number(i));
-            given.put(number, held.get(number));
+            if (numbers.get(i) instanceof String name) {
+                removed.add(name);
+            } else {
+                int number = Math.toIntExact(numbers.number(i));
+                given.put(number, number == OpenPatch.REMOVED ? removed : held.get(number));
+            }
         }
         return given;
     }

@@ -214,7 +214,10 @@ final class LoadedRows implements AutoCloseable {
         TypeRowCodec codec = row.type().rows();
         return Optional.of(row)
                 .filter(_ ->
-                        codec.isOpen() && !row.isDeletion() && !row.isRefused() && !row.isPartial())
+                        codec.isOpen()
+                                && !row.isDeletion()
+                                && !row.isRefused()
+                                && (!row.isPartial() || row.isComplete()))
                 .map(_ -> OpenRow.of(codec.decode(row.row())))
                 .filter(open -> !open.identity().isEmpty())
                 .map(OpenRow::caption)

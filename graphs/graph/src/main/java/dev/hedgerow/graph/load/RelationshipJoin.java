@@ -202,7 +202,7 @@ final class RelationshipJoin {
             return out.tables.covers(nodes.getFirst(), type, nodes.getLast());
         }
 
-        /** Like {@code MERGE}, a row changes all parallel relationships. */
+        /** Among parallel relationships, nothing says which one a row would change. */
         private void joinByEnds() {
             Row first = rows.getFirst();
             rows.stream()
@@ -216,6 +216,16 @@ final class RelationshipJoin {
                                             .formatted(type)));
             if (stored.isEmpty()) {
                 insert(first);
+            } else if (stored.size() > 1
+                    && stored.values().stream()
+                            .anyMatch(old -> !applied(first, old).equals(old.properties()))) {
+                out.refuse(
+                        first.mention().location(),
+                        "the row matches %,d parallel %s relationships"
+                                .formatted(stored.size(), type),
+                        "name the property that tells them apart with --by %s=PROPERTY, or add the row with --mode insert"
+                                .formatted(type));
+                return;
             }
             List.copyOf(stored.values()).forEach(old -> update(first, old));
         }
@@ -342,17 +352,16 @@ final class RelationshipJoin {
 
         private void update(Row row, OpenRow old) {
             stored.remove(old.id());
-            out.update(
-                    old,
-                    old.labels(),
-                    row.shape()
-                            .applied(
-                                    row.properties(),
-                                    old.properties(),
-                                    key.orElse(null),
-                                    out.mode == LoadRequest.Mode.REPLACE),
-                    ends,
-                    row.mention().location());
+            out.update(old, old.labels(), applied(row, old), ends, row.mention().location());
+        }
+
+        private OpenValues.ByName applied(Row row, OpenRow old) {
+            return row.shape()
+                    .applied(
+                            row.properties(),
+                            old.properties(),
+                            key.orElse(null),
+                            out.mode == LoadRequest.Mode.REPLACE);
         }
     }
 }

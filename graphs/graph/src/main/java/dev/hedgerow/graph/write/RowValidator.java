@@ -24,11 +24,13 @@ import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.NodeType;
+import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.RowCheck;
 import dev.hedgerow.schema.RowCheck.Mode;
 import dev.hedgerow.store.Tuple;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -239,6 +241,7 @@ public final class RowValidator {
         RowOperation rowOperation = op(row.op(), type.hasGeneratedId(), ids.isGiven());
         Optional<Content> content =
                 content(rowOperation, type, ids.values(), place)
+                        .map(valid -> isPatch(row.op(), type) ? valid.asPatch(row.values()) : valid)
                         .flatMap(valid -> valid.withKey(key(type, valid, ids, row)));
         if (content.isPresent()) {
             add(
@@ -265,6 +268,7 @@ public final class RowValidator {
         Optional<Tuple> to = end(type.to(), row.to(), place, " to");
         Optional<Content> content =
                 content(rowOperation, type, ids.values(), place)
+                        .map(valid -> isPatch(row.op(), type) ? valid.asPatch(row.values()) : valid)
                         .flatMap(valid -> valid.withKey(key(type, valid, ids, row)));
         if (from.isEmpty() || to.isEmpty()) {
             unread.add();
@@ -346,6 +350,13 @@ public final class RowValidator {
             return RowOperation.INSERT;
         }
         return mode.map(LoadRequest.Mode::op).orElse(RowOperation.MERGE);
+    }
+
+    private boolean isPatch(RowOperation op, EntityType type) {
+        return OpenRow.isOpen(type)
+                && (op == RowOperation.DEFAULT
+                        ? mode.orElse(LoadRequest.Mode.MERGE) == LoadRequest.Mode.MERGE
+                        : op == RowOperation.MERGE || op == RowOperation.UPDATE);
     }
 
     private Optional<Tuple> end(NodeType type, List<Object> raw, String place, String which) {
@@ -502,6 +513,12 @@ public final class RowValidator {
             return key.map(tuple -> new Content(op, check, place, given, tuple));
         }
 
+        Content asPatch(Map<String, @Nullable Object> raw) {
+            var all = new LinkedHashMap<Integer, @Nullable Object>(given);
+            all.put(OpenPatch.REMOVED, OpenPatch.removed(raw.get(OpenPatch.PROPERTIES)));
+            return new Content(op, check, place, all, key);
+        }
+
         @Override
         public @Nullable Map<Integer, Object> onto(
                 @Nullable Map<Integer, Object> stored, Violations violations) {
@@ -510,7 +527,7 @@ public final class RowValidator {
             }
             return stored == null
                     ? whole(check, given, place, violations)
-                    : TypedRow.updated(check.type().shape(), stored, given);
+                    : OpenPatch.applied(check, stored, given, place, violations);
         }
     }
 

@@ -25,7 +25,10 @@ public record TypedRow(
         /** Where the row comes from, for violations. */
         String place();
 
-        /** The parsed values of the row, by number of the property; null clears the value. */
+        /**
+         * The parsed values of the row, by number of the property; null clears the value. See also
+         * {@link OpenPatch#REMOVED}.
+         */
         Map<Integer, @Nullable Object> given();
 
         /**
@@ -63,7 +66,7 @@ public record TypedRow(
         given.forEach((number, value) -> {
             if (value == null) {
                 values.remove(number);
-            } else {
+            } else if (number != OpenPatch.REMOVED) {
                 values.put(number, value);
             }
         });
@@ -76,7 +79,7 @@ public record TypedRow(
      */
     public static Map<Integer, Object> updated(
             RowDefinition type, Map<Integer, Object> stored, Map<Integer, @Nullable Object> given) {
-        Map<Integer, Object> values = over(stored, given);
+        Map<Integer, Object> values = over(stored, OpenPatch.completed(stored, given));
         for (RowDefinition.ComputedVector each : type.computedVectors()) {
             if (each.isOutdated(stored, values) && !given.containsKey(each.vector().number())) {
                 values.remove(each.vector().number());
