@@ -1334,7 +1334,7 @@ export interface ImportChoices {
     graph?: string;
     /** Options by file name. Those of a ZIP archive apply to the files in it */
     files?: Record<string, FileChoice>;
-    /** Which of several rows with the same key counts. Without it, a new graph takes the last one, and an existing graph rejects rows that differ */
+    /** Which of several rows with the same key counts. Without it, rows that differ are rejected */
     repeated?: "FIRST" | "LAST";
     /** What happens to a reference without a node: it is created with its key, or the relationship is left out */
     missing?: "CREATE" | "SKIP";
@@ -1693,11 +1693,11 @@ export interface Merge {
     /** The merge is rejected if `into` has another head */
     ifHead?: string;
     message?: string;
-    /** Why an administrator merges although the branch brings commits of another owner, or a check of its review fails */
+    /** Why an administrator merges although the branch brings commits of another owner, or a check fails */
     reason?: string;
 }
 
-/** The checks that would block the review of a merge. */
+/** The checks that would block a merge or its review. */
 export interface MergeChecks {
     /** Those that have rows on the result, or cannot run on it */
     failedChecks: string[];
@@ -2037,6 +2037,8 @@ export interface Pick {
     /** The request is rejected if the branch has another head */
     ifHead?: string;
     message?: string;
+    /** Why an administrator commits although a check fails */
+    reason?: string;
 }
 
 /** A pinned release. */
@@ -2693,6 +2695,8 @@ export interface RevertTo {
     message?: string;
     /** Whether to write nothing and list the first 1,000 changes */
     dryRun?: boolean;
+    /** Whether to delete or change back the checks that are newer than `at`. Otherwise the branch keeps the checks that it has */
+    revertChecks?: boolean;
 }
 
 /** A request to merge a branch, which waits for a reviewer. */

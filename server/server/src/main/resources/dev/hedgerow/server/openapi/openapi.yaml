@@ -781,7 +781,7 @@ paths:
     post:
       tags: [Merge]
       operationId: merge
-      description: "Merges one branch into another, with any number of changes. Conflicts without a resolution are the problem `merge_conflict`, which lists the first 1,000. During a large merge, other writers of `into` are rejected with `locked`. A client that disconnects from its events cancels it."
+      description: "Merges one branch into another, with any number of changes. Conflicts without a resolution are the problem `merge_conflict`, which lists the first 1,000. Into main or a protected branch, a merge, revert or cherry-pick whose result fails a check is rejected with `check_failed`, unless an administrator gives a reason. During a large merge, other writers of `into` are rejected with `locked`. A client that disconnects from its events cancels it."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
         - {$ref: "#/components/parameters/idempotencyKey"}
@@ -3798,7 +3798,7 @@ components:
       properties:
         graph: {type: string, description: "An existing graph to import into"}
         files: {type: object, additionalProperties: {$ref: "#/components/schemas/FileChoice"}, description: "Options by file name. Those of a ZIP archive apply to the files in it"}
-        repeated: {type: string, enum: [FIRST, LAST], description: "Which of several rows with the same key counts. Without it, a new graph takes the last one, and an existing graph rejects rows that differ"}
+        repeated: {type: string, enum: [FIRST, LAST], description: "Which of several rows with the same key counts. Without it, rows that differ are rejected"}
         missing: {type: string, enum: [CREATE, SKIP], default: CREATE, description: "What happens to a reference without a node: it is created with its key, or the relationship is left out"}
         "on": {type: string, description: "The branch of `graph` that gets the rows; main by default"}
         schema: {type: string, description: "A schema to use. For a new graph, what it lacks is left out. With `graph`, it replaces the graph's schema, and gets what is new in the files"}
@@ -4090,10 +4090,10 @@ components:
         ifFrom: {type: string, description: "The merge is rejected if `from` has another head, so that it has no commit that you did not see"}
         ifHead: {type: string, description: "The merge is rejected if `into` has another head"}
         message: {type: string, maxLength: 4096}
-        reason: {type: string, maxLength: 1000, description: "Why an administrator merges although the branch brings commits of another owner, or a check of its review fails"}
+        reason: {type: string, maxLength: 1000, description: "Why an administrator merges although the branch brings commits of another owner, or a check fails"}
       additionalProperties: false
     MergeChecks:
-      description: "The checks that would block the review of a merge."
+      description: "The checks that would block a merge or its review."
       type: object
       required: [failedChecks, checksNotRun]
       properties:
@@ -4387,6 +4387,7 @@ components:
         take: {type: string, enum: [manual, ours, theirs], description: "The default for conflicts without a resolution. `manual` rejects the request."}
         ifHead: {type: string, description: "The request is rejected if the branch has another head"}
         message: {type: string, maxLength: 4096}
+        reason: {type: string, maxLength: 1000, description: "Why an administrator commits although a check fails"}
       additionalProperties: false
     PinnedRelease:
       description: "A pinned release."
@@ -4963,6 +4964,7 @@ components:
         ifHead: {type: string, description: "The revert is rejected if the branch has another head"}
         message: {type: string, maxLength: 4096}
         dryRun: {type: boolean, description: "Whether to write nothing and list the first 1,000 changes"}
+        revertChecks: {type: boolean, default: false, description: "Whether to delete or change back the checks that are newer than `at`. Otherwise the branch keeps the checks that it has"}
       additionalProperties: false
     Review:
       description: "A request to merge a branch, which waits for a reviewer."

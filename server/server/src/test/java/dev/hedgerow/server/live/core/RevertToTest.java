@@ -110,9 +110,14 @@ class RevertToTest {
             ok(server.delete("/v1/graphs/g/stored-queries/gone"));
             String path = "/v1/graphs/g/revert-to";
 
-            Answer preview = server.post(path, Map.of("at", good, "dryRun", true));
-            Answer reverted = server.post(path, Map.of("at", good), "Idempotency-Key", "once");
-            Answer retried = server.post(path, Map.of("at", good), "Idempotency-Key", "once");
+            assertThat(texts(server.post(path, Map.of("at", good, "dryRun", true)), "queries"))
+                    .hasSize(2)
+                    .noneMatch(each -> each.contains("check"));
+            var body = Map.of("at", good, "revertChecks", true);
+            Answer preview =
+                    server.post(path, Map.of("at", good, "revertChecks", true, "dryRun", true));
+            Answer reverted = server.post(path, body, "Idempotency-Key", "once");
+            Answer retried = server.post(path, body, "Idempotency-Key", "once");
 
             for (Answer each : List.of(preview, reverted, retried)) {
                 assertThat(texts(each, "schema"))

@@ -164,7 +164,7 @@ final class OpenImportTest {
                                         "a.cypher",
                                         "CREATE (:P {k: 1, b: 2});")))
                 .containsExactly("P +0 ~1 -0");
-        assertThat(query("MATCH (n) RETURN n.a, n.b")).isEqualTo("[[null,2]]");
+        assertThat(query("MATCH (n) RETURN n.a, n.b")).isEqualTo("[[1,2]]");
         assertThat(counts(update(Map.of(), "b.cypher", "CREATE (:P {k: 2});")))
                 .containsExactly("P +1 ~0 -0");
         assertThat(query("SHOW CONSTRAINTS")).isEqualTo("[]");
