@@ -286,3 +286,13 @@ def test_text_in_a_drawing_is_never_html(db: hedgerow.Client) -> None:
 
     assert "<svg" in made._repr_html_()
     assert "<b>" not in made._repr_html_()
+
+
+def test_edge_that_matches_parallel_relationships_is_refused(db: hedgerow.Client) -> None:
+    graph = new(db)
+    graph.query("CREATE (a:P {id: 1})-[:PAYS {n: 1}]->(b:P {id: 2}), (a)-[:PAYS {n: 2}]->(b)")
+
+    with pytest.raises(hedgerow.InvalidRequestError, match="2 parallel PAYS"):
+        graph.load_networkx(networkx.DiGraph([(1, 2, {"n": 3})]), label="P", type="PAYS")
+
+    assert graph.query("MATCH ()-[r]->() RETURN r.n AS n ORDER BY n").column("n") == [1, 2]

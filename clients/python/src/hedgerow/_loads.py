@@ -167,7 +167,7 @@ class Load:
         def only(data: Mapping[str, Any], same: Mapping[str, Any]) -> str | None:
             if len(same) > 1:
                 message = f"An edge matches {len(same)} parallel {data['type']} relationships"
-                raise _invalid(message, f'name one with {_networkx.ID}, or use mode="insert"')
+                raise _invalid(message, f"give it the {_networkx.ID} of one, or use Cypher")
             return next(iter(same), None)
 
         groups = [group(edge["data"]["type"], edge) for edge in edges]

@@ -230,13 +230,23 @@ final class OpenGraphTest {
                             "PUT",
                             "/v1/tiers/standard",
                             Map.of("queryBytes", 40 << 20)));
+            var onChanges =
+                    Map.of(
+                            "kind",
+                            "check",
+                            "cypher",
+                            "CALL hedgerow.changes() YIELD kind WITH kind WHERE kind = '' RETURN kind");
+            ok(server.ask(server.token(), "PUT", GRAPH + "/stored-queries/changes", onChanges));
+            // Only the check that reads the changes needs them in memory.
             Eventually.holds(() -> {
                 // a new commit, because the result before is cached
                 rows(server, "main", "CREATE (:Other)");
                 assertThat(server.post(review + "/merge", Map.of()).body())
                         .contains(
-                                "breaks, fails, passes, which could not run",
-                                "does not fit into memory");
+                                "fails fails and is not checked by breaks",
+                                "is not checked by changes, which could not run",
+                                "memory")
+                        .doesNotContain("passes");
             });
         }
     }
