@@ -67,7 +67,7 @@ final class CyclesTest {
                             "engine/columns [table, vector]",
                             "Tables hold computed vectors, which are computed from their other columns"),
                     entry(
-                            "features/core [access, branch, catalog, change, cypher, operation, route, row, stored, usage]",
+                            "features/core [access, catalog, change, operation, route, row, usage]",
                             "Its packages are subjects, not layers: each has its rows, which others read, and its resources, which use the others"),
                     entry(
                             "server/bolt [cluster, session]",

@@ -25,7 +25,9 @@ public record CheckResult(List<String> failed, Map<String, String> notRun, boole
     /** No check could run. */
     public static CheckResult notRun(List<SavedQuery> all, String reason) {
         var reasons = new LinkedHashMap<String, String>();
-        CheckRunner.checks(all).forEach(check -> reasons.put(check.name(), reason));
+        all.stream()
+                .filter(query -> query.kind() == SavedQuery.Kind.CHECK)
+                .forEach(check -> reasons.put(check.name(), reason));
         return new CheckResult(List.copyOf(reasons.keySet()), reasons, false);
     }
 

@@ -340,21 +340,16 @@ final class PushReceiver {
                         .ifHeads(
                                 new MergeRequest.Heads(
                                         copy, Optional.of(previous.copy()).filter(_ -> isExact)));
-        var _ =
-                ConflictViews.written(
-                        core.store(),
-                        graph,
-                        name,
-                        reviews.checks()
-                                .merge(
-                                        policy,
-                                        caller,
-                                        graph,
-                                        merge,
-                                        "",
-                                        "push to another branch, and merge that with a reason",
-                                        operation::progress));
+        merge(policy, merge);
         return true;
+    }
+
+    private void merge(CommitPolicy policy, MergeRequest merge) {
+        String remedy = "push to another branch, and merge that with a reason";
+        var outcome =
+                reviews.checks()
+                        .merge(policy, caller, graph, merge, "", remedy, operation::progress);
+        var _ = ConflictViews.written(core.store(), graph, name, outcome);
     }
 
     /**

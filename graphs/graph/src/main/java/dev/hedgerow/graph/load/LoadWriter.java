@@ -15,7 +15,6 @@ import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.graph.write.Constraints;
-import dev.hedgerow.graph.write.OpenPatch;
 import dev.hedgerow.graph.write.TypedRow;
 import dev.hedgerow.graph.write.UnreadRows;
 import dev.hedgerow.kernel.ResourceAccount;
@@ -381,7 +380,7 @@ public final class LoadWriter implements AutoCloseable {
             byte[] before = match.before().get().value();
             return row.whole(
                     type.encode(
-                            OpenPatch.applied(
+                            TypedRow.applied(
                                     type.check(),
                                     type.decode(before),
                                     given,

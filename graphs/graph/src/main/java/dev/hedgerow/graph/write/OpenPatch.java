@@ -1,10 +1,8 @@
 package dev.hedgerow.graph.write;
 
 import dev.hedgerow.files.JsonTree;
-import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.OpenValues;
-import dev.hedgerow.schema.RowCheck;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -65,24 +63,5 @@ public final class OpenPatch {
             all.put(OpenRow.PROPERTIES, OpenValues.ByName.of(properties));
         }
         return all;
-    }
-
-    /** Applies given values to stored ones. A patch can make a row exceed its limits. */
-    public static Map<Integer, Object> applied(
-            RowCheck check,
-            Map<Integer, Object> stored,
-            Map<Integer, @Nullable Object> given,
-            String place,
-            Violations violations) {
-        Map<Integer, Object> values = TypedRow.updated(check.type().shape(), stored, given);
-        if (given.containsKey(REMOVED)
-                && check.checkTyped(
-                                new HashMap<Integer, @Nullable Object>(values),
-                                place,
-                                RowCheck.Mode.WHOLE)
-                        instanceof RowCheck.Refused(var refused)) {
-            refused.forEach(violations::add);
-        }
-        return values;
     }
 }

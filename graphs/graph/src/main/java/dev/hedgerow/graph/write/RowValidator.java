@@ -527,7 +527,7 @@ public final class RowValidator {
             }
             return stored == null
                     ? whole(check, given, place, violations)
-                    : OpenPatch.applied(check, stored, given, place, violations);
+                    : TypedRow.applied(check, stored, given, place, violations);
         }
     }
 

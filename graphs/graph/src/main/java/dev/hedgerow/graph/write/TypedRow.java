@@ -5,7 +5,9 @@ import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.schema.RowCheck;
 import dev.hedgerow.schema.RowDefinition;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -84,6 +86,25 @@ public record TypedRow(
             if (each.isOutdated(stored, values) && !given.containsKey(each.vector().number())) {
                 values.remove(each.vector().number());
             }
+        }
+        return values;
+    }
+
+    /** The same, and reports a row that an {@link OpenPatch} makes exceed its limits. */
+    public static Map<Integer, Object> applied(
+            RowCheck check,
+            Map<Integer, Object> stored,
+            Map<Integer, @Nullable Object> given,
+            String place,
+            Violations violations) {
+        Map<Integer, Object> values = updated(check.type().shape(), stored, given);
+        if (given.containsKey(OpenPatch.REMOVED)
+                && check.checkTyped(
+                                new HashMap<Integer, @Nullable Object>(values),
+                                place,
+                                RowCheck.Mode.WHOLE)
+                        instanceof RowCheck.Refused(var refused)) {
+            refused.forEach(violations::add);
         }
         return values;
     }
