@@ -721,7 +721,7 @@ export interface Comparison {
     problem?: Problem;
 }
 
-/** A conflict: both branches changed the same row or property in different ways. */
+/** A conflict: both branches changed the same row or property, and one change would be lost. */
 export interface Conflict {
     /** The id of the conflict: the row, and the property after a dot */
     id: string;
@@ -747,6 +747,8 @@ export interface Conflict {
     /** A digest of the three values. A stored resolution applies while it stays the same. */
     digest: string;
     problem: string;
+    /** The resolutions that can be merged, of `ours`, `theirs`, `base`, `sum` (the differences of both sides) and `value` */
+    choices: string[];
 }
 
 /** The choice for a conflict. */
@@ -1547,7 +1549,7 @@ export interface LoadImport {
     /** Whether the files replace all manual edits of their rows, and the dataset takes ownership of these rows */
     overwrite?: boolean;
     /** Resolves the conflicts that `resolutions` does not name: `ours` keeps the graph's side, and `theirs` takes that of the files */
-    take?: "manual" | "ours" | "theirs";
+    take?: "manual" | "ours" | "theirs" | "sum";
     /** The resolutions for single conflicts, as in a merge */
     resolutions?: Resolution[];
 }
@@ -1687,7 +1689,7 @@ export interface Merge {
     into?: string;
     resolutions?: Resolution[];
     /** The default for conflicts without a resolution. `manual` rejects the merge. */
-    take?: "manual" | "ours" | "theirs";
+    take?: "manual" | "ours" | "theirs" | "sum";
     /** The merge is rejected if `from` has another head, so that it has no commit that you did not see */
     ifFrom?: string;
     /** The merge is rejected if `into` has another head */
@@ -2024,6 +2026,8 @@ export interface Patch {
     changes: Row[];
     /** False if the commit continues in the next patch */
     last: boolean;
+    /** The properties that the commit has computed from their old values, or `*` for all. An equal change of them on another branch is then a conflict. That of its first patch counts. */
+    computed?: string[];
 }
 
 /** A request to revert or to cherry-pick one commit. In conflicts, `ours` is the branch, and `theirs` what the request would set. */
@@ -2033,7 +2037,7 @@ export interface Pick {
     on?: string;
     resolutions?: Resolution[];
     /** The default for conflicts without a resolution. `manual` rejects the request. */
-    take?: "manual" | "ours" | "theirs";
+    take?: "manual" | "ours" | "theirs" | "sum";
     /** The request is rejected if the branch has another head */
     ifHead?: string;
     message?: string;
@@ -2614,7 +2618,7 @@ export interface Requirements {
 export interface Resolution {
     entity: string;
     property?: string;
-    take?: "ours" | "theirs" | "base";
+    take?: "ours" | "theirs" | "base" | "sum";
     /** A value, instead of `take` */
     value?: Json;
 }
@@ -2626,7 +2630,7 @@ export interface ResolveConflict {
     /** The conflict's `digest` when you read it */
     digest: string;
     /** The side to take; `none` withdraws the resolution */
-    take?: "ours" | "theirs" | "base" | "none";
+    take?: "ours" | "theirs" | "base" | "sum" | "none";
     /** A value, instead of `take` */
     value?: Json;
 }
@@ -2895,8 +2899,8 @@ export interface ReviewRefusals {
 
 /** The resolution of a conflict. */
 export interface ReviewResolution {
-    /** `ours`, `theirs`, `base` or `value` */
-    take: "ours" | "theirs" | "base" | "value";
+    /** `ours`, `theirs`, `base`, `sum` or `value` */
+    take: "ours" | "theirs" | "base" | "sum" | "value";
     /** The value instead of a side */
     value?: Json;
     actor: string;

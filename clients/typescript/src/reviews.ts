@@ -49,7 +49,12 @@ export class Reviews {
     }
 
     /** Stores a resolution. It applies while the three values of the conflict stay the same. */
-    resolve(review: ReviewRef, conflict: api.Conflict, take: "ours" | "theirs" | "base", options?: WriteOptions) {
+    resolve(
+        review: ReviewRef,
+        conflict: api.Conflict,
+        take: "ours" | "theirs" | "base" | "sum",
+        options?: WriteOptions,
+    ) {
         const resolutions = [{ conflict: conflict.id, digest: conflict.digest, take }];
         return this.#send(review, "resolutions", { ...options, resolutions }, "PUT");
     }

@@ -180,9 +180,9 @@ def resolution_json(self: models.Resolution) -> dict[str, Any]:
 
 
 def conflict_take(
-    self: models.Conflict, side: Literal["ours", "theirs", "base"]
+    self: models.Conflict, side: Literal["ours", "theirs", "base", "sum"]
 ) -> models.Resolution:
-    """Settles the conflict with the value of one side."""
+    """Settles the conflict with the value of one side, or with the differences of both."""
     return models.Resolution(self.entity, self.property, take=side)
 
 

@@ -64,7 +64,7 @@ class ImportOptions(TypedDict, total=False):
     sync: bool
     answers: Mapping[str, str]
     overwrite: bool
-    take: Literal["ours", "theirs"]
+    take: Literal["ours", "theirs", "sum"]
     resolutions: Iterable[Resolution]
     at: str
     dry_run: bool

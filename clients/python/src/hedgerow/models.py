@@ -283,7 +283,7 @@ class Resolution:
 
     entity: str
     property: str | None
-    take: Literal["ours", "theirs", "base"] | None = None
+    take: Literal["ours", "theirs", "base", "sum"] | None = None
     #: A value, instead of ``take``
     value: Any = None
 
@@ -307,7 +307,7 @@ class Side:
 
 @dataclass(frozen=True, slots=True)
 class Conflict:
-    """A conflict: both branches changed the same row or property in different ways."""
+    """A conflict: both branches changed the same row or property, and one change would be lost."""
 
     #: The row. Repeat it in a resolution.
     entity: str

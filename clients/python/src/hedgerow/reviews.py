@@ -199,7 +199,7 @@ class Reviews:
         self,
         review: Review | int | str,
         conflict: Conflict,
-        take: Literal["ours", "theirs", "base"],
+        take: Literal["ours", "theirs", "base", "sum"],
         *,
         idempotency_key: str | None = None,
     ) -> Review:

@@ -1,6 +1,6 @@
 /** Conflicts with the three sides of each. Keys choose: 1, 2 or 3, then Enter; N leads to the next one. */
 import { type ReactNode, useEffect, useState } from "react";
-import { CircleCheck, PenLine } from "lucide-react";
+import { CircleCheck, PenLine, Sigma } from "lucide-react";
 import type { Conflict, ConflictSide, Json, ReviewConflict, Schema } from "hedgerow-client/api";
 import { newKey } from "hedgerow-client/http";
 import { graphPath } from "../base/data";
@@ -17,13 +17,18 @@ import { Text, escaped } from "./text";
 
 /** Of a whole row, a side lists all changed properties, and others up to this number. */
 const PROPERTIES = 6;
-const SIDES: Take[] = ["base", "ours", "theirs"];
+const SIDES = ["base", "ours", "theirs"] as const;
+const SUM = "the sum of both changes";
 
 /** The type of the row, and the key of its node or the ends of its relationship. */
 const entity = ({ type, keys: [first = "", target, own] }: Conflict): [string, string] => [
     type,
     target === undefined ? first : `${first} → ${target}${own ? ` (${own})` : ""}`,
 ];
+
+/** The problem without the row that it begins with. */
+const reason = ({ problem, caption, entity: row }: Conflict): string =>
+    problem.startsWith(`${caption ?? row}: `) ? problem.slice(`${caption ?? row}: `.length) : problem;
 
 /** The value of a side. For a whole row it is the row, or that it was deleted. */
 function shown(conflict: Conflict, value: Json): ReactNode {
@@ -89,6 +94,7 @@ function SideButton({
     number,
     name,
     chosen,
+    offered,
     choose,
 }: {
     children: ReactNode;
@@ -96,10 +102,17 @@ function SideButton({
     number: number;
     name: string;
     chosen: boolean;
+    offered: boolean;
     choose: () => void;
 }) {
     return (
-        <button type="button" aria-pressed={chosen} onClick={choose}>
+        <button
+            type="button"
+            aria-pressed={chosen}
+            disabled={!offered}
+            title={offered ? undefined : "This version cannot be merged"}
+            onClick={choose}
+        >
             <span className="side-name">
                 <kbd>{number}</kbd>
                 {name}
@@ -184,7 +197,7 @@ function OpenConflict({
             }
             const side = SIDES[Number(event.key) - 1];
             const onButton = event.target instanceof HTMLElement && event.target.closest("button, a");
-            if (side) {
+            if (side && conflict.choices.includes(side)) {
                 setTake(side);
             } else if (event.key === "n") {
                 next();
@@ -196,10 +209,9 @@ function OpenConflict({
         return () => window.removeEventListener("keydown", press);
     });
     const takesValue =
-        !!conflict.property &&
-        conflict.kind !== "to-one" &&
+        conflict.choices.includes("value") &&
         (!schema?.open || isTypable(conflict.ours.value ?? conflict.theirs.value));
-    const result = take === "value" ? typed : take && outcome(conflict, conflict[take].value);
+    const result = take === "value" ? typed : take === "sum" ? SUM : take && outcome(conflict, conflict[take].value);
     return (
         <div className={next ? "conflict" : "conflict waiting"} aria-label={`Conflict ${conflict.id}`} role="group">
             {rivals ? (
@@ -221,12 +233,9 @@ function OpenConflict({
                             {type} {key}
                         </span>
                     )}
-                    {conflict.property ? (
-                        <code className="faint">{conflict.property}</code>
-                    ) : (
-                        <span className="faint">
-                            {options.onCommitted ? conflict.kind.replaceAll("-", " ") : conflict.problem}
-                        </span>
+                    {conflict.property && <code className="faint">{conflict.property}</code>}
+                    {(!conflict.property || text(conflict.ours.value) === text(conflict.theirs.value)) && (
+                        <span className="faint">{reason(conflict)}</span>
                     )}
                 </header>
             )}
@@ -237,6 +246,7 @@ function OpenConflict({
                         side={rivals ? { ...conflict[side], message: "" } : conflict[side]}
                         number={index + 1}
                         chosen={take === side}
+                        offered={conflict.choices.includes(side)}
                         name={
                             (rivals
                                 ? ["Before", `Now in ${branches.into}`, "In this review"]
@@ -271,6 +281,11 @@ function OpenConflict({
                     </span>
                 )}
                 <span className="space" />
+                {conflict.choices.includes("sum") && (
+                    <Button small onClick={() => setTake("sum")}>
+                        <Sigma /> Sum
+                    </Button>
+                )}
                 {takesValue && (
                     <Button small onClick={() => setTake("value")}>
                         <PenLine /> Other value
@@ -347,7 +362,11 @@ function Duplicate({ item: { conflict }, ...options }: ConflictOptions & { item:
 
 function DecidedConflict({ item, open }: { item: ReviewConflict; open: () => void }) {
     const { conflict, resolution } = item;
-    const value = resolution && (resolution.take === "value" ? resolution.value : conflict[resolution.take].value);
+    const result =
+        resolution &&
+        (resolution.take === "sum"
+            ? SUM
+            : outcome(conflict, resolution.take === "value" ? resolution.value : conflict[resolution.take].value));
     return (
         <button type="button" className="decided" data-row onClick={open}>
             {resolution ? <CircleCheck className="added" aria-label="resolved" /> : <span className="dot" />}
@@ -355,11 +374,7 @@ function DecidedConflict({ item, open }: { item: ReviewConflict; open: () => voi
                 {conflict.caption ?? entity(conflict).join(" ")} <code className="faint">{conflict.property}</code>
             </span>
             <span className="space" />
-            {resolution ? (
-                <code className="ellipsis">{outcome(conflict, value)}</code>
-            ) : (
-                <span className="changed">open</span>
-            )}
+            {resolution ? <code className="ellipsis">{result}</code> : <span className="changed">open</span>}
         </button>
     );
 }

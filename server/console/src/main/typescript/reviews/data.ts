@@ -10,7 +10,7 @@ import { parse, request, send } from "../base/request";
 
 export type ReviewState = "open" | "changes_requested" | "merged" | "closed";
 
-export type Take = "base" | "ours" | "theirs";
+export type Take = "base" | "ours" | "theirs" | "sum";
 
 const CONFLICTS = 100;
 export const CHANGES = 50;

@@ -90,8 +90,8 @@ class Cypher:
 class Hedgerow(Cypher):
     """Default: an open graph and a direct merge. Strict: a schema, checks, and a merge through a review."""
     package, settings, has_rules = "hedgerow", ["default", "strict", "strict, without a review"], True
-    SCHEMA = """node Person { id: I64 @key  email: String @unique  age: I64  city: String  visits: I64  low: I64  high: I64  duty: I64
-                              note: String  tags: [String] @merge(union) }
+    SCHEMA = """node Person { id: I64 @key  email: String @unique  age: I64  city: String  visits: I64 @merge(sum)
+                              low: I64  high: I64  duty: I64  note: String  tags: [String] @merge(union) }
                 edge BOSS: Person -> Person @card(0..1)"""
     CHECKS = {
         "bounds": "MATCH (p:Person) WHERE p.low > p.high RETURN p.id",

@@ -306,16 +306,21 @@ final class DeletionMergeTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                NODES + " CREATE (a)-[:HAS {level: 1}]->(r)",
-                NODES + " CREATE (a)<-[:HAS]-(r)",
-                CREATE
-            })
-    void rowWithOtherValuesOrEndsIsNoCopy(String other) {
+    @ValueSource(strings = {NODES + " CREATE (a)<-[:HAS]-(r)", CREATE})
+    void rowWithOtherEndsIsNoCopy(String other) {
         OpenStore test = create(Schemas.OPEN);
         MergeRequest merge = prepare(test, Route.MERGE_OF_DELETION, CASES.getFirst(), LINK, other);
         assertMerges(test, merge, other.equals(CREATE) ? 2 : 1, 1);
+    }
+
+    @Test
+    void relationshipWithOtherValuesBetweenTheSameNodesIsAConflict() {
+        OpenStore test = create(Schemas.OPEN);
+        String other = NODES + " CREATE (a)-[:HAS {level: 1}]->(r)";
+        MergeRequest merge = prepare(test, Route.MERGE_OF_DELETION, CASES.getFirst(), LINK, other);
+        assertThat(conflicts(test, merge)).hasSize(1);
+        test.run("main", "MATCH (a)-[old:HAS]->(r) DELETE old CREATE (a)-[:HAD {level: 1}]->(r)");
+        assertThat(conflicts(test, merge)).as("another type").isEmpty();
     }
 
     @Test

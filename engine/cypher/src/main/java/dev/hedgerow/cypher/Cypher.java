@@ -22,6 +22,7 @@ import dev.hedgerow.cypher.procedure.EmbedProcedure;
 import dev.hedgerow.cypher.procedure.Procedure;
 import dev.hedgerow.cypher.procedure.Procedures;
 import dev.hedgerow.cypher.semantic.CommandCalls;
+import dev.hedgerow.cypher.semantic.FlowAnalysis;
 import dev.hedgerow.cypher.semantic.QueryAnalyzer;
 import dev.hedgerow.cypher.semantic.Warnings;
 import dev.hedgerow.cypher.value.Budget;
@@ -240,7 +241,7 @@ public final class Cypher {
                     null,
                     Warnings.NONE,
                     parsed.mode,
-                    origin(parsed.source, Set.of()));
+                    origin(parsed.source, Set.of(), PropertyFlow.NONE));
         }
         return budgeted(
                 parsed.source.text(),
@@ -366,14 +367,16 @@ public final class Cypher {
     private record Source(
             String text, List<String> databases, List<Expression.Parameter> parameters) {}
 
-    private PreparedQuery.Origin origin(Source source, Set<Procedure.Mode> calls) {
+    private PreparedQuery.Origin origin(
+            Source source, Set<Procedure.Mode> calls, PropertyFlow flow) {
         return new PreparedQuery.Origin(
                 environment,
                 procedures,
                 source.text(),
                 source.databases(),
                 source.parameters(),
-                calls);
+                calls,
+                flow);
     }
 
     private <T> T budgeted(
@@ -404,6 +407,7 @@ public final class Cypher {
         Query query = statement.query();
         QueryAnalyzer.Analysis analysis =
                 QueryAnalyzer.check(query, graph.vocabulary(), procedures, budget);
+        PropertyFlow flow = FlowAnalysis.of(query, false);
         BatchedQuery batches = null;
         if (!analysis.batches().isEmpty()) {
             if (mode == QueryMode.PROFILE) {
@@ -430,7 +434,8 @@ public final class Cypher {
                                             QueryMode.RUN,
                                             origin(
                                                     new Source(source.text(), List.of(), List.of()),
-                                                    Set.of())));
+                                                    Set.of(),
+                                                    flow)));
         }
         return new PreparedQuery(
                 QueryPlanner.plan(query, statistics, procedures, budget),
@@ -440,6 +445,6 @@ public final class Cypher {
                         ? analysis.warnings().withHint(hinted.firstHint())
                         : analysis.warnings(),
                 mode,
-                origin(source, analysis.calls()));
+                origin(source, analysis.calls(), flow));
     }
 }

@@ -100,7 +100,8 @@ public final class PreparedQuery {
             String text,
             List<String> databases,
             List<Parameter> parameters,
-            Set<Procedure.Mode> calls) {}
+            Set<Procedure.Mode> calls,
+            PropertyFlow flow) {}
 
     PreparedQuery(
             Planned planned,
@@ -131,6 +132,10 @@ public final class PreparedQuery {
     /** The names of the query's own columns, also after {@code EXPLAIN} and {@code PROFILE}. */
     public List<String> resultColumns() {
         return planned.plan().columns().stream().map(Column::name).toList();
+    }
+
+    public PropertyFlow flow() {
+        return origin.flow();
     }
 
     public boolean isExplained() {
@@ -347,6 +352,9 @@ public final class PreparedQuery {
                 // the sink has the row
             }
             execution.finish();
+            if (execution.changes() > 0) {
+                execution.writer().computes(flow().computed());
+            }
         } catch (StackOverflowError _) {
             throw CypherError.UNSUPPORTED.at(
                     Position.START, "The query or one of its values is nested too deeply.");

@@ -1,6 +1,7 @@
 package dev.hedgerow.cypher;
 
 import java.util.List;
+import java.util.Set;
 
 /**
  * What a transaction has to know about the changes of a run.
@@ -10,7 +11,9 @@ import java.util.List;
  * @param saved the further bytes that they would need with an object for each row
  * @param merged each node and relationship that a {@code MERGE} created, as lists, sets and maps
  *     that are equal for equal patterns
+ * @param computed see {@link PropertyFlow#computed}; includes that of nested queries
  */
-public record Writes(long bytes, long deferred, long saved, List<Object> merged) {
-    public static final Writes NONE = new Writes(0, 0, 0, List.of());
+public record Writes(
+        long bytes, long deferred, long saved, List<Object> merged, Set<String> computed) {
+    public static final Writes NONE = new Writes(0, 0, 0, List.of(), Set.of());
 }

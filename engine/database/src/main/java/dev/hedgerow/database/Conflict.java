@@ -1,6 +1,7 @@
 package dev.hedgerow.database;
 
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param theirs the state on the source branch
  * @param digest a hash of the three sides, which detects an outdated resolution
  * @param description the conflict, for people
+ * @param choices the sides that can be merged
  */
 public record Conflict(
         String id,
@@ -30,10 +32,14 @@ public record Conflict(
         @Nullable Object ours,
         @Nullable Object theirs,
         String digest,
-        String description) {
+        String description,
+        Set<Side> choices) {
     /** What the two branches did. */
     public enum Kind {
-        /** They set a property to different values. */
+        /**
+         * They set a property to different values, or to the same one that either computed from the
+         * old one.
+         */
         PROPERTY,
         /**
          * They set, moved or deleted differently a relationship of which a node may have only one.
@@ -66,6 +72,8 @@ public record Conflict(
         /** The state on the target branch, which is the session's. */
         OURS,
         /** The state on the source branch. */
-        THEIRS
+        THEIRS,
+        /** For a number, that of the base plus the differences of both branches. */
+        SUM
     }
 }

@@ -88,7 +88,7 @@ public final class MergeOptions {
 
     /**
      * Keeps one side in all conflicts that have no resolution of their own, except duplicates and
-     * id collisions.
+     * id collisions. {@link Conflict.Side#SUM} applies only to numbers.
      */
     public MergeOptions resolveAll(Conflict.Side side) {
         return new MergeOptions(decisions, Optional.of(choice(side)), heads, key, isDryRun, reason);
@@ -177,6 +177,7 @@ public final class MergeOptions {
             case BASE -> new Resolution.Base();
             case OURS -> new Resolution.Ours();
             case THEIRS -> new Resolution.Theirs();
+            case SUM -> new Resolution.Sum();
         };
     }
 

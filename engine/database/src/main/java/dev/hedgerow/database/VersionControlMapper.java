@@ -13,6 +13,7 @@ import dev.hedgerow.schema.Schema;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Converts the engine's commits, changes and merge outcomes into public records. */
@@ -132,7 +133,11 @@ final class VersionControlMapper {
                 side(conflict.ours()),
                 side(conflict.theirs()),
                 conflict.digest(),
-                conflict.problem());
+                conflict.problem(),
+                conflict.choices().stream()
+                        .filter(each -> each != MergeConflict.Choice.VALUE)
+                        .map(each -> Conflict.Side.valueOf(each.name()))
+                        .collect(Collectors.toUnmodifiableSet()));
     }
 
     private static @Nullable Object side(MergeConflict.Side side) {

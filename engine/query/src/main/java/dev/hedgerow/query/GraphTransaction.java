@@ -16,6 +16,7 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.query.admission.WorkScheduler;
 import dev.hedgerow.query.admission.WriteTurns;
+import dev.hedgerow.query.transaction.SeenValues;
 import dev.hedgerow.query.transaction.Workspace;
 import dev.hedgerow.schema.Schema;
 import java.time.Duration;
@@ -30,9 +31,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>At read committed, each statement sees all earlier commits. Until the first write, a branch
  * with a release is read at that release. A statement that writes waits for the locks of other
- * transactions, and runs again if they changed what it writes. A serializable transaction reads the
- * head as it was at its first statement, and fails if a commit has changed what it read before it
- * commits changes.
+ * transactions, and runs again if they changed what it writes. It fails if it overwrites a value
+ * that has changed since the client saw it. A serializable transaction reads the head as it was at
+ * its first statement, and fails if a commit has changed what it read before it commits changes.
  *
  * <p>The overview of {@link dev.hedgerow.query.transaction} has the protocol.
  */
@@ -52,6 +53,8 @@ public final class GraphTransaction implements AutoCloseable {
 
     /** The memory of the plans of statements that run, or whose rows are not read yet. */
     private final WorkScheduler.Lease plans;
+
+    private final SeenValues seen;
 
     private @Nullable Workspace workspace;
     private @Nullable Schema pending;
@@ -138,6 +141,9 @@ public final class GraphTransaction implements AutoCloseable {
         this.options = options;
         this.job = new WorkScheduler.Job(options.owner(), options.cancellation());
         this.plans = executor.transactions().scheduler().lease(job);
+        this.seen =
+                new SeenValues(version ->
+                        executor.transactions().versions().hold(graph.id(), version, job.holder()));
         this.entry =
                 options.behaviors().contains(Behavior.LISTED_WHILE_RUNNING)
                         ? Optional.empty()
@@ -257,7 +263,8 @@ public final class GraphTransaction implements AutoCloseable {
         boolean recordsReads = isSerializable() && !onlyReads() && options.kind() == Kind.EXPLICIT;
         if (!query.isUpdate() && !recordsReads) {
             QueryExecutor.requireCommit(plan.version(), call);
-            return executor.stream(call, plan);
+            return executor.stream(
+                    call, plan, Optional.of(seen).filter(_ -> options.kind() == Kind.EXPLICIT));
         }
         if (options.kind() != Kind.AUTO_COMMIT && query.commitsApart() && workspace == null) {
             // The transaction holds no locks for which the batches could wait.
@@ -284,7 +291,8 @@ public final class GraphTransaction implements AutoCloseable {
                         access,
                         (tracked, allowed) -> {
                             var update = new Update(executor, tracked, own, allowed);
-                            Update.Result last = commits ? update.autoCommit(query) : update.run();
+                            Update.Result last =
+                                    commits ? update.autoCommit(query) : update.run(seen);
                             tracked.log().ended(last.answer());
                             return last;
                         });
@@ -377,6 +385,7 @@ public final class GraphTransaction implements AutoCloseable {
         unread.forEach(Runnable::run);
         unread.clear();
         plans.close();
+        seen.close();
         if (workspace != null) {
             workspace.close();
             workspace = null;

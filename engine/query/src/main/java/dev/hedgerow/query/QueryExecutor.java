@@ -23,6 +23,7 @@ import dev.hedgerow.query.GraphTransaction.Behavior;
 import dev.hedgerow.query.admission.ResultRows;
 import dev.hedgerow.query.admission.WorkScheduler;
 import dev.hedgerow.query.compare.CountedRows;
+import dev.hedgerow.query.transaction.SeenValues;
 import dev.hedgerow.query.transaction.Workspace;
 import dev.hedgerow.query.transaction.WriteRetries;
 import java.time.Duration;
@@ -465,7 +466,10 @@ final class QueryExecutor {
                 call.account());
     }
 
-    QueryStream stream(Call call, Plan plan) {
+    /**
+     * @param seen of a transaction that can write later
+     */
+    QueryStream stream(Call call, Plan plan, Optional<SeenValues> seen) {
         return new QueryStream(
                 plan,
                 call.columns(plan.query()),
@@ -476,14 +480,26 @@ final class QueryExecutor {
                                 call,
                                 WriteAccess.NONE,
                                 (tracked, _) ->
-                                        admitted(tracked, each -> stream(each, plan, sink))));
+                                        admitted(tracked, each -> stream(each, plan, seen, sink))));
     }
 
-    private QueryStream.Summary stream(Call call, Plan plan, Consumer<QueryStream.Page> sink) {
+    private QueryStream.Summary stream(
+            Call call, Plan plan, Optional<SeenValues> seen, Consumer<QueryStream.Page> sink) {
         long begun = clock.nanos();
         var rows = new StreamedRows(call.account(), call.request().limits().maxRows(), sink);
+        GraphData data = plan.version().data();
+        SeenValues.Execution observed =
+                seen.map(each -> each.observeRead(plan.query().flow(), plan.version()))
+                        .orElse(null);
         PreparedQuery.Summary run =
-                execute(call, plan.query(), plan.version(), plan.version().data(), rows);
+                observed == null
+                        ? execute(call, plan.query(), plan.version(), data, rows)
+                        : execute(
+                                call,
+                                plan.query(),
+                                plan.version(),
+                                observed.data(),
+                                observed.sending(rows));
         rows.send();
         call.log().ended(rows.count());
         return new QueryStream.Summary(

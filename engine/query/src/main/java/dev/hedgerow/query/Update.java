@@ -13,6 +13,7 @@ import dev.hedgerow.kernel.Reason;
 import dev.hedgerow.query.GraphTransaction.Behavior;
 import dev.hedgerow.query.admission.ResultRows;
 import dev.hedgerow.query.transaction.Draft;
+import dev.hedgerow.query.transaction.SeenValues;
 import dev.hedgerow.query.transaction.Workspace;
 import dev.hedgerow.schema.Blob;
 import dev.hedgerow.schema.Values;
@@ -33,6 +34,8 @@ final class Update {
     private final BiFunction<Call, GraphVersion, PreparedQuery> planner;
     private WriteAccess.@Nullable Author author;
     private @Nullable String text;
+    private @Nullable SeenValues seen;
+    private SeenValues.@Nullable Execution observed;
 
     /**
      * The result of the last execution.
@@ -81,10 +84,15 @@ final class Update {
         return branch;
     }
 
-    /** Runs the statement in an explicit transaction. */
-    Result run() {
+    /** Runs the statement in an explicit transaction, whose client has seen some values. */
+    Result run(SeenValues values) {
+        seen = values;
         try (Dbms.Savepoint savepoint = call.request().dbms().savepoint()) {
-            return workspace.run(() -> attempt(savepoint), call.waitLimit());
+            Result result = workspace.run(() -> attempt(savepoint), call.waitLimit());
+            if (observed != null) {
+                workspace.computes(observed.accept());
+            }
+            return result;
         }
     }
 
@@ -190,8 +198,12 @@ final class Update {
         Clock clock = executor.environment().clock();
         long begun = clock.nanos();
         var writable = new WritableVersion(version, executor.environment());
+        observed = seen == null ? null : seen.observe(query.flow(), version, writable.data());
         PreparedQuery.Summary summary =
-                executor.execute(admitted, query, version, writable.data(), rows);
+                observed == null
+                        ? executor.execute(admitted, query, version, writable.data(), rows)
+                        : executor.execute(
+                                admitted, query, version, observed.data(), observed.sending(rows));
         WritableVersion.Changes changes = workspace.finish(writable, summary.writes());
         rows.settle();
         var answer =

@@ -1,6 +1,7 @@
 package dev.hedgerow.query;
 
 import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
+import static dev.hedgerow.query.ModelComputed.literal;
 import static dev.hedgerow.query.ModelMerge.base;
 import static dev.hedgerow.query.ModelMerge.best;
 import static dev.hedgerow.query.ModelMerge.conflicts;
@@ -157,6 +158,7 @@ class MergeModelTest {
         private final Set<String> seen = new HashSet<>();
         private final Set<Integer> storedCommits = new HashSet<>();
         private final ModelBlame blame = new ModelBlame();
+        private final ModelComputed computed = new ModelComputed();
         private final boolean evolves;
         private final boolean forgets;
 
@@ -210,7 +212,6 @@ class MergeModelTest {
         }
 
         void play() {
-
             try {
                 int grows = random.nextInt(10 * STEPS);
                 for (int step = 0; step < STEPS; step++) {
@@ -348,7 +349,7 @@ class MergeModelTest {
 
         private void checkTag(String name, Version tagged) {
             assertThat(graph.tag(name).commit()).isEqualTo(tagged.commit());
-            checkStored(new ViewAddress.Head(name), tagged);
+            ModelChecks.checkStored(graph, new ViewAddress.Head(name), tagged);
             checkRead(new ViewAddress.Head(name), tagged);
         }
 
@@ -576,7 +577,8 @@ class MergeModelTest {
                                 column.text() && random.nextInt(8) == 0
                                         ? "x"
                                         : column.value(random.nextInt(4));
-                        cypher += " SET p.%s = %s".formatted(column.name(), literal(value));
+                        boolean computes = !evolves && !picks && random.nextBoolean();
+                        cypher += ModelComputed.assignment(column.name(), value, computes);
                         after.put(column.name(), value);
                     }
                 }
@@ -609,6 +611,7 @@ class MergeModelTest {
             assertThat(schema.allows(rows.values())).isTrue();
             if (!rows.equals(head.rows())) {
                 commit(branch, List.of(head), rows);
+                computed.record(head(branch), key, cypher);
                 if (!deletes) {
                     pending.ifPresent(next ->
                             assertThat(
@@ -621,14 +624,10 @@ class MergeModelTest {
             }
         }
 
-        private static String literal(Object value) {
-            return value instanceof String ? "'" + value + "'" : value.toString();
-        }
-
         /** The store has the head of the branch, and Cypher reads its release. */
         private void check(String branch) {
             var address = new ViewAddress.Head(branch);
-            checkStored(address, head(branch));
+            ModelChecks.checkStored(graph, address, head(branch));
             checkRead(address, releases.getOrDefault(branch, List.of(head(branch))).getLast());
         }
 
@@ -645,15 +644,11 @@ class MergeModelTest {
                 if (!store.oldestReadable().isAfter(each.commit())) {
                     var address = new ViewAddress.AtCommit(each.commit());
                     if (storedCommits.add(each.number())) {
-                        checkStored(address, each);
+                        ModelChecks.checkStored(graph, address, each);
                     }
                     checkRead(address, each);
                 }
             }
-        }
-
-        private void checkStored(ViewAddress address, Version version) {
-            ModelChecks.checkStored(graph, address, version);
         }
 
         private void checkRead(ViewAddress address, Version version) {
@@ -732,6 +727,8 @@ class MergeModelTest {
             }
             ModelSchema schema = ModelSchema.of(preview.schema(), graph);
             var rows = merged(base.apply(schema), ours.rowsIn(schema), theirs.rowsIn(schema));
+            var coarse = collected ? preview.conflicts() : List.<MergeConflict>of();
+            computed.dispute(rows, base.apply(schema), List.of(ours, theirs), coarse);
             Set<String> lostHere = lost(ours, base.apply(ours.schema()), schema);
             Set<String> lostThere = lost(theirs, base.apply(theirs.schema()), schema);
             var found = new TreeSet<>(preview.conflicts().stream().map(MergeConflict::id).toList());

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The commits of {@link MergeModelTest}, and their merge with the recursive strategy of Git. */
 final class ModelMerge {
-    private static final Object UNSETTLED = "unsettled";
+    static final Object UNSETTLED = "unsettled";
 
     private ModelMerge() {}
 

@@ -258,7 +258,7 @@ public final class History {
     public record MergeChecks(List<String> failedChecks, Map<String, String> checksNotRun) {}
 
     /**
-     * A conflict: both branches changed the same row or property in different ways.
+     * A conflict: both branches changed the same row or property, and one change would be lost.
      *
      * @param id the id of the conflict: the row, and the property after a dot
      * @param entity the row. Repeat it in a resolution.
@@ -273,6 +273,8 @@ public final class History {
      * @param theirs the merged branch
      * @param digest a digest of the three values. A stored resolution applies while it stays the
      *     same.
+     * @param choices the resolutions that can be merged, of {@code ours}, {@code theirs}, {@code
+     *     base}, {@code sum} (the differences of both sides) and {@code value}
      */
     public record Conflict(
             String id,
@@ -288,7 +290,8 @@ public final class History {
             Side ours,
             Side theirs,
             String digest,
-            String problem) {}
+            String problem,
+            List<String> choices) {}
 
     /**
      * One side of a conflict: the state before both changes, the branch that gets the merge ({@code
@@ -441,13 +444,17 @@ public final class History {
      * @param changes strict rows: {@code insert}, {@code delete}, or {@code update} with the
      *     changed values. New nodes come before their relationships.
      * @param last false if the commit continues in the next patch
+     * @param computed the properties that the commit has computed from their old values, or {@code
+     *     *} for all. An equal change of them on another branch is then a conflict. That of its
+     *     first patch counts.
      */
     public record Patch(
             String message,
             Optional<String> schema,
             Optional<List<AppliedMigration>> migrations,
             @Constraint(elements = Row.class) List<Map<String, @Nullable Object>> changes,
-            boolean last) {}
+            boolean last,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> computed) {}
 
     /**
      * An event about a branch or a review. It only names what has changed; clients read it again.
@@ -553,7 +560,7 @@ public final class History {
             String from,
             Optional<String> into,
             Optional<List<Resolution>> resolutions,
-            @Constraint(oneOf = {"manual", "ours", "theirs"}) Optional<String> take,
+            @Constraint(oneOf = {"manual", "ours", "theirs", "sum"}) Optional<String> take,
             Optional<String> ifFrom,
             Optional<String> ifHead,
             @Constraint(max = 4096) Optional<String> message,
@@ -592,7 +599,7 @@ public final class History {
             String commit,
             Optional<String> on,
             Optional<List<Resolution>> resolutions,
-            @Constraint(oneOf = {"manual", "ours", "theirs"}) Optional<String> take,
+            @Constraint(oneOf = {"manual", "ours", "theirs", "sum"}) Optional<String> take,
             Optional<String> ifHead,
             @Constraint(max = 4096) Optional<String> message,
             @Constraint(max = 1000) Optional<String> reason) {}
@@ -629,6 +636,6 @@ public final class History {
     public record Resolution(
             String entity,
             Optional<String> property,
-            @Constraint(oneOf = {"ours", "theirs", "base"}) Optional<String> take,
+            @Constraint(oneOf = {"ours", "theirs", "base", "sum"}) Optional<String> take,
             Optional<Object> value) {}
 }

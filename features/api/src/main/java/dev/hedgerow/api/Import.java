@@ -205,7 +205,7 @@ public final class Import {
             Optional<String> on,
             @Constraint(byDefault = "false") Optional<Boolean> dryRun,
             @Constraint(byDefault = "false") Optional<Boolean> overwrite,
-            @Constraint(oneOf = {"manual", "ours", "theirs"}) Optional<String> take,
+            @Constraint(oneOf = {"manual", "ours", "theirs", "sum"}) Optional<String> take,
             Optional<List<History.Resolution>> resolutions) {}
 
     /**

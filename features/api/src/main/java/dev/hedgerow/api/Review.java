@@ -297,12 +297,12 @@ public record Review(
     /**
      * The resolution of a conflict.
      *
-     * @param take {@code ours}, {@code theirs}, {@code base} or {@code value}
+     * @param take {@code ours}, {@code theirs}, {@code base}, {@code sum} or {@code value}
      * @param value the value instead of a side
      */
     @SchemaName("ReviewResolution")
     public record Resolution(
-            @Constraint(oneOf = {"ours", "theirs", "base", "value"}) String take,
+            @Constraint(oneOf = {"ours", "theirs", "base", "sum", "value"}) String take,
             @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Object value,
             String actor,
             Instant at) {}
@@ -334,7 +334,7 @@ public record Review(
     public record ResolveConflict(
             String conflict,
             String digest,
-            @Constraint(oneOf = {"ours", "theirs", "base", "none"}) Optional<String> take,
+            @Constraint(oneOf = {"ours", "theirs", "base", "sum", "none"}) Optional<String> take,
             Optional<Object> value) {}
 
     /**

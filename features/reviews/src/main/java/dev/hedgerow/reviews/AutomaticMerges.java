@@ -253,7 +253,7 @@ public final class AutomaticMerges {
         require(
                 effect.datasets().stream()
                         .allMatch(each -> each.weight() == Dataset.Consequence.Weight.VISIBLE),
-                "It changes what later imports or migrations do");
+                "It changes what later imports, migrations or merges do");
         require(
                 types.keySet().stream().noneMatch(Schema::isSystem),
                 "It changes checks or stored queries");

@@ -66,7 +66,10 @@ public final class ConflictViews {
                 side(conflict, conflict.ours(), conflict.base().value(), captions),
                 side(conflict, conflict.theirs(), conflict.base().value(), captions),
                 conflict.digest(),
-                captions.problem(conflict));
+                captions.problem(conflict),
+                conflict.choices().stream()
+                        .map(each -> each.name().toLowerCase(Locale.ROOT))
+                        .toList());
     }
 
     private static List<String> keys(EntityKey entity) {
@@ -189,9 +192,10 @@ public final class ConflictViews {
             case "manual" -> Optional.empty();
             case "ours" -> Optional.of(new MergeRequest.Resolution.Ours());
             case "theirs" -> Optional.of(new MergeRequest.Resolution.Theirs());
+            case "sum" -> Optional.of(new MergeRequest.Resolution.Sum());
             default ->
                     throw Call.invalid(
-                            "'take' must be manual, ours or theirs, got '%s'".formatted(word));
+                            "'take' must be manual, ours, theirs or sum, got '%s'".formatted(word));
         };
     }
 
@@ -205,9 +209,10 @@ public final class ConflictViews {
             case "ours" -> new MergeRequest.Resolution.Ours();
             case "theirs" -> new MergeRequest.Resolution.Theirs();
             case "base" -> new MergeRequest.Resolution.Base();
+            case "sum" -> new MergeRequest.Resolution.Sum();
             default ->
                     throw Call.invalid(
-                            "A conflict resolution must either set 'take' to 'ours', 'theirs' or 'base', or give a 'value'");
+                            "A conflict resolution must either set 'take' to 'ours', 'theirs', 'base' or 'sum', or give a 'value'");
         };
     }
 }

@@ -27,6 +27,7 @@ final class DecisionCodec {
             case Resolution.Ours _ -> row(decision, "ours", null);
             case Resolution.Theirs _ -> row(decision, "theirs", null);
             case Resolution.Base _ -> row(decision, "base", null);
+            case Resolution.Sum _ -> row(decision, "sum", null);
             case Resolution.Value(Object raw) -> row(decision, "value", encoded(raw));
         };
     }
@@ -48,6 +49,7 @@ final class DecisionCodec {
                     case "ours" -> new Resolution.Ours();
                     case "theirs" -> new Resolution.Theirs();
                     case "base" -> new Resolution.Base();
+                    case "sum" -> new Resolution.Sum();
                     case "value" ->
                             new Resolution.Value(
                                     decoded(row.find("value", Object.class).orElse(null)));

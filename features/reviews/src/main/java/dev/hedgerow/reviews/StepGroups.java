@@ -40,7 +40,7 @@ final class StepGroups {
         var all = new StepGroups();
         all.addSchema(preview, interpreter);
         for (Dataset.Consequence each : preview.datasets()) {
-            String kind = each.isMigration() ? "migration" : "import";
+            String kind = each.subject().name().toLowerCase(Locale.ROOT);
             all.add(kind, "update", sentence(ValueTexts.escaped(each.sentence())));
         }
         all.addResolutions(decisions);

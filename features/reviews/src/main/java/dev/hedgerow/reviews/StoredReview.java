@@ -86,6 +86,7 @@ record StoredReview(
                         case Resolution.Ours _ -> "ours";
                         case Resolution.Theirs _ -> "theirs";
                         case Resolution.Base _ -> "base";
+                        case Resolution.Sum _ -> "sum";
                         case Resolution.Value _ -> "value";
                     };
             return new Review.Resolution(

@@ -3,12 +3,14 @@ package dev.hedgerow.graph;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ValueMap;
 import dev.hedgerow.store.Key;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * An entry of a branch's log. Its parent is the commit before it on the branch.
@@ -26,7 +28,67 @@ public record Commit(
         String message,
         Counts counts,
         int schemaVersion,
-        Provenance provenance) {
+        Provenance provenance,
+        Derivation derivation) {
+    /** A commit that writes constants. */
+    public Commit(
+            CommitTimestamp id,
+            String branch,
+            Optional<CommitTimestamp> mergeParent,
+            String actor,
+            String message,
+            Counts counts,
+            int schemaVersion,
+            Provenance provenance) {
+        this(
+                id,
+                branch,
+                mergeParent,
+                actor,
+                message,
+                counts,
+                schemaVersion,
+                provenance,
+                Derivation.NONE);
+    }
+
+    /**
+     * What merges need to know about a commit, so that they lose no update and apply none twice.
+     *
+     * @param computed the properties that it has computed from their old values, in any of its
+     *     rows. A merge has those of all commits that it brings.
+     * @param identity that of the update which it repeats, as a cherry-pick or a migration does;
+     *     negated if it takes that update back; 0 if it is an update of its own
+     */
+    public record Derivation(Set<String> computed, long identity) {
+        public static final Derivation NONE = new Derivation(Set.of(), 0);
+
+        /** Stands for all properties, and so for more than {@link #NAMES_MAX}. */
+        public static final String ALL = "*";
+
+        private static final int NAMES_MAX = 100;
+        private static final int CHARACTERS_MAX = 4_096;
+
+        public Derivation {
+            computed =
+                    computed.size() > NAMES_MAX
+                                    || computed.stream().mapToLong(String::length).sum()
+                                            > CHARACTERS_MAX
+                            ? Set.of(ALL)
+                            : computed.isEmpty() ? Set.of() : ValueMap.setOf(computed);
+        }
+
+        public boolean computes(String property) {
+            return computed.contains(property) || computed.contains(ALL);
+        }
+
+        /** That of a commit which repeats the one with this derivation and id, or takes it back. */
+        public Derivation repeated(CommitTimestamp id, boolean isUndone) {
+            long original = identity == 0 ? id.value() : identity;
+            return new Derivation(computed, isUndone ? -original : original);
+        }
+    }
+
     /**
      * What blame needs to know about a commit that writes other people's values (decision 0157).
      *
@@ -70,6 +132,11 @@ public record Commit(
         public Provenance withAuthor(Optional<String> actor) {
             return new Provenance(review, restored, resolvers, origin, actor);
         }
+    }
+
+    public Commit with(Derivation other) {
+        return new Commit(
+                id, branch, mergeParent, actor, message, counts, schemaVersion, provenance, other);
     }
 
     /** Who wrote all values of the commit; empty if several did, or if that is unknown. */

@@ -1,9 +1,11 @@
 package dev.hedgerow.graph;
 
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.ValueMap;
 import dev.hedgerow.store.Transaction;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -17,12 +19,14 @@ import java.util.function.Consumer;
  * @param origin names the commit of a clone's origin that the write repeats. Such a write retires
  *     no ids, because the origin lists those as rows. Never compare it with a local timestamp.
  * @param migration the migration that the commit records
+ * @param computed see {@link Commit.Derivation#computed}
  */
 public record CommitPolicy(
         Consumer<Transaction> condition,
         boolean isSource,
         Optional<Commit.Provenance> origin,
-        Optional<Step> migration) {
+        Optional<Step> migration,
+        Set<String> computed) {
     /**
      * No condition: for a program, the server itself, and an operation that checks its own rights.
      */
@@ -42,12 +46,12 @@ public record CommitPolicy(
     public record Step(String branch, List<Migration> earlier, Migration next) {}
 
     public static CommitPolicy of(Consumer<Transaction> condition) {
-        return new CommitPolicy(condition, false, Optional.empty(), Optional.empty());
+        return new CommitPolicy(condition, false, Optional.empty(), Optional.empty(), Set.of());
     }
 
     /** For the source of a graph, whose condition also writes its checkpoint. */
     public static CommitPolicy ofSource(Consumer<Transaction> condition) {
-        return new CommitPolicy(condition, true, Optional.empty(), Optional.empty());
+        return new CommitPolicy(condition, true, Optional.empty(), Optional.empty(), Set.of());
     }
 
     /**
@@ -60,15 +64,24 @@ public record CommitPolicy(
                 _ -> {},
                 true,
                 Optional.of(Commit.Provenance.ofOrigin(origin, author)),
-                Optional.empty());
+                Optional.empty(),
+                Set.of());
     }
 
     /** Adds a condition, which runs after the present ones. */
     public CommitPolicy and(Consumer<Transaction> next) {
-        return new CommitPolicy(condition.andThen(next), isSource, origin, migration);
+        return new CommitPolicy(condition.andThen(next), isSource, origin, migration, computed);
+    }
+
+    /** For a write that has computed these properties from their old values. */
+    public CommitPolicy computing(Set<String> properties) {
+        return properties.isEmpty()
+                ? this
+                : new CommitPolicy(
+                        condition, isSource, origin, migration, ValueMap.setOf(properties));
     }
 
     CommitPolicy recording(Step next) {
-        return new CommitPolicy(condition, isSource, origin, Optional.of(next));
+        return new CommitPolicy(condition, isSource, origin, Optional.of(next), computed);
     }
 }

@@ -127,8 +127,14 @@ public record Dataset(String name, List<Table> tables) {
      *
      * @param weight how much attention it needs
      */
-    public record Consequence(String sentence, Weight weight, boolean isMigration)
-            implements HeapSize {
+    public record Consequence(String sentence, Weight weight, Subject subject) implements HeapSize {
+        /** Whose hidden rows change. */
+        public enum Subject {
+            IMPORT,
+            MIGRATION,
+            RESOLUTION
+        }
+
         /** How much attention a change needs. */
         public enum Weight {
             /** The baseline changes only as the visible rows do, and covers no manual edit. */
@@ -141,7 +147,7 @@ public record Dataset(String name, List<Table> tables) {
 
         /** A consequence for imports. */
         public Consequence(String sentence, Weight weight) {
-            this(sentence, weight, false);
+            this(sentence, weight, Subject.IMPORT);
         }
 
         @Override

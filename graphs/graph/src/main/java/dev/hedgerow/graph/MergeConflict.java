@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param problem one sentence for people
  * @param row in an open graph, the entity on the target branch, or else on the merged branch
  * @param mentions the other rows that the problem or a to-one value names
+ * @param choices the resolutions that the target can take
  */
 public record MergeConflict(
         String id,
@@ -33,13 +34,26 @@ public record MergeConflict(
         String digest,
         String problem,
         Optional<OpenRow> row,
-        List<Mention> mentions) {
+        List<Mention> mentions,
+        List<Choice> choices) {
     /** The maximum number of conflicts that a merge or one page of a preview lists. */
     public static final int LISTED_MAX = 1_000;
 
+    /** The kinds of {@link MergeRequest.Resolution.Choice}. */
+    public enum Choice {
+        OURS,
+        THEIRS,
+        BASE,
+        SUM,
+        VALUE
+    }
+
     /** What the two branches have done. */
     public enum Kind {
-        /** Both branches gave a property different values. */
+        /**
+         * Both branches gave a property different values, or the same one and either computed it
+         * from the old one.
+         */
         PROPERTY,
         /**
          * A node may have only one outgoing relationship of a type, and both branches set, moved or
@@ -106,7 +120,14 @@ public record MergeConflict(
     /** The same conflict with another sentence. */
     public MergeConflict withProblem(String sentence) {
         return new MergeConflict(
-                id, kind, entity, property, base, ours, theirs, digest, sentence, row, mentions);
+                id, kind, entity, property, base, ours, theirs, digest, sentence, row, mentions,
+                choices);
+    }
+
+    public MergeConflict withMentions(List<Mention> rows) {
+        return new MergeConflict(
+                id, kind, entity, property, base, ours, theirs, digest, problem, row, rows,
+                choices);
     }
 
     /** The same conflict with the commits of its sides. */
@@ -123,7 +144,8 @@ public record MergeConflict(
                 digest,
                 problem,
                 row,
-                mentions);
+                mentions,
+                choices);
     }
 
     /**

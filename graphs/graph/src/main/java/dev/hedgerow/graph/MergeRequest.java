@@ -261,6 +261,12 @@ public record MergeRequest(
         /** Takes the value of the merge base. */
         record Base() implements Choice {}
 
+        /**
+         * Applies the differences of both sides to a number. As the choice for all conflicts, it
+         * leaves the others open.
+         */
+        record Sum() implements Choice {}
+
         /** Sets the property to this unparsed value. A conflict of whole rows cannot use it. */
         record Value(@Nullable Object raw) implements Choice, HeapSize {
             @Override

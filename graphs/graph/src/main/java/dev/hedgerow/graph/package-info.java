@@ -85,7 +85,7 @@
  * graph branch 'o'                           (type, property…)… that belong to the source of main
  * graph branch 'h'                           stamp of the newest commit
  * graph branch 'l' stamp                     actor, message, merge parent or null, schema version,
- *                                            counts, changed keys or null
+ *                                            counts, changed keys or null, and more: see CommitCodec
  * graph branch 'k' stamp chunk               changed keys of a large commit, or of a load
  * graph branch 'm' branch                    up to which stamp this one has that branch's commits by
  *                                            merges, also through others; the commit of the merge;

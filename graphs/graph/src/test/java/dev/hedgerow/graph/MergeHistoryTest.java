@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.graph.Commit.Difference;
+import dev.hedgerow.graph.MergeConflict.Choice;
 import dev.hedgerow.graph.MergeOutcome.Conflicts;
 import dev.hedgerow.graph.MergeOutcome.Merged;
 import dev.hedgerow.graph.MergeRequest.Resolution;
@@ -14,10 +15,13 @@ import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Store;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -103,6 +107,70 @@ class MergeHistoryTest {
         assertThat(hasRows(1)).isTrue();
         test.graph.deleteBranch("other");
         assertThat(hasRows(1) || hasRows(2)).isFalse();
+    }
+
+    @Test
+    void computedValueIsKnownAfterTheRetentionAndInADump() {
+        fork("sale");
+        var older = WriteRequest.of("sale", List.of(test.person("ann", "age", 2)), "ann");
+        var _ = test.graph.write(TRUSTED.computing(Set.of("age")), older).orThrow();
+        age("dev", 2);
+        merge("sale", MAIN);
+        test.graph.deleteBranch("sale");
+        test.commit(test.person("later"));
+        test.store.transact(tx -> {
+            Store.Scope.find(tx, test.graph.keys())
+                    .orElseThrow()
+                    .retain(tx, Optional.of(Duration.ZERO));
+            return true;
+        });
+        var _ = test.store.collect();
+
+        for (Graph each : List.of(test.graph, test.loadDump("copy", test.dump(test.graph)))) {
+            assertThat(each.previewMerge("dev", MAIN).conflicts())
+                    .extracting(MergeConflict::id)
+                    .containsExactly("Person[ann].age");
+        }
+    }
+
+    @Test
+    void migrationThatBothSidesHaveRunIsOneUpdate() {
+        var migration = new Migration(1, "1.cypher", "x");
+        for (String branch : List.of("dev", MAIN)) {
+            var _ =
+                    test.graph
+                            .write(
+                                    TRUSTED.recording(
+                                                    new CommitPolicy.Step(
+                                                            branch, List.of(), migration))
+                                            .computing(Set.of("age")),
+                                    WriteRequest.of(
+                                            branch, List.of(test.person("ann", "age", 2)), "ann"))
+                            .orThrow();
+        }
+
+        assertThat(test.graph.previewMerge("dev", MAIN).conflicts())
+                .noneMatch(each -> each.id().equals("Person[ann].age"));
+    }
+
+    @Test
+    void conflictOffersNothingThatASourceOwns() {
+        test.commitTo("dev", test.knows("bob", "cid"));
+        age("dev", 2);
+        age(MAIN, 3);
+        test.commit(test.noPerson("cid"));
+        test.store.transact(tx -> {
+            Graphs.reserve(tx, test.graph.id(), Map.of("Person", Set.of("name", "age")));
+            return true;
+        });
+
+        List<MergeConflict> conflicts = test.graph.previewMerge("dev", MAIN).conflicts();
+
+        assertThat(conflicts)
+                .map(MergeConflict::choices)
+                .containsExactly(List.of(Choice.OURS, Choice.BASE), List.of(Choice.OURS));
+        assertThat(conflicts.getFirst().problem())
+                .endsWith("it cannot be kept without Person[cid], which ann deleted");
     }
 
     @Test

@@ -151,10 +151,13 @@ class MergeTest {
                     .singleElement()
                     .satisfies(c -> assertThat(c.id()).isEqualTo("Knows[bob]->[cid]"));
             assertThat(
-                            test.graph.merge(
-                                    TRUSTED,
-                                    TO_MAIN.otherwise(new MergeRequest.Resolution.Theirs())))
-                    .isInstanceOf(MergeOutcome.Rejected.class);
+                            test.graph
+                                    .previewMerge(
+                                            TO_MAIN.otherwise(new MergeRequest.Resolution.Theirs()),
+                                            MergePreview.Page.FIRST)
+                                    .changes())
+                    .extracting(change -> change.key().toString())
+                    .containsExactlyInAnyOrder("Person[cid]", "Knows[bob]->[cid]");
             assertThat(
                             test.graph.merge(
                                     TRUSTED, TO_MAIN.otherwise(new MergeRequest.Resolution.Ours())))

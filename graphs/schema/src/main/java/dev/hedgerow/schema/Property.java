@@ -38,6 +38,8 @@ public record Property(
         MAX,
         /** The lesser value. */
         MIN,
+        /** The old value plus the differences of both sides. */
+        SUM,
         /** A person resolves the conflict. This is the default. */
         MANUAL
     }

@@ -42,7 +42,7 @@ public final class HistoryCommands {
         @Option(names = "--dry-run")
         boolean preview;
 
-        @Option(names = "--take", paramLabel = "ours|theirs")
+        @Option(names = "--take", paramLabel = "ours|theirs|sum")
         Optional<String> take = Optional.empty();
 
         @Option(names = "--resolve", paramLabel = "ENTITY[.PROPERTY]=SIDE")

@@ -44,7 +44,7 @@ public final class MergeCommands {
             @Parameters(paramLabel = "FROM") String from,
             @Option(names = "--into", paramLabel = "BRANCH") Optional<String> target,
             @Option(names = "--dry-run") boolean preview,
-            @Option(names = "--take", paramLabel = "ours|theirs") Optional<String> take,
+            @Option(names = "--take", paramLabel = "ours|theirs|sum") Optional<String> take,
             @Option(names = "--resolve", paramLabel = "ENTITY[.PROPERTY]=SIDE")
                     List<String> resolve,
             @Option(

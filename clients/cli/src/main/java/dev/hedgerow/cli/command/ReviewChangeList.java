@@ -330,7 +330,7 @@ record ReviewChangeList(
         if (effect.openConflicts() > 0) {
             return "Resolve the conflicts in the console, or with: "
                     + session.command(
-                            "review resolve %s %s 'ENTITY[.PROPERTY]=ours|theirs|base'…"
+                            "review resolve %s %s 'ENTITY[.PROPERTY]=ours|theirs|base|sum'…"
                                     .formatted(review.graph(), review.id()));
         }
         if (!effect.violations().isEmpty()) {

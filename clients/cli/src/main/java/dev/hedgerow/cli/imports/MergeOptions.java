@@ -20,7 +20,7 @@ final class MergeOptions {
     @Option(names = "--overwrite")
     boolean overwrite;
 
-    @Option(names = "--take", paramLabel = "ours|theirs")
+    @Option(names = "--take", paramLabel = "ours|theirs|sum")
     Optional<String> take = Optional.empty();
 
     @Option(names = "--resolve", paramLabel = "ENTITY[.PROPERTY]=SIDE")

@@ -6,7 +6,9 @@ import dev.hedgerow.client.ClientException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Prints the conflicts of merges and imports, and parses their resolutions. */
 public final class Conflicts {
@@ -24,14 +26,24 @@ public final class Conflicts {
                     .findFirst()
                     .ifPresent(first ->
                             session.print(
-                                    "Resolve one with --resolve '%s=theirs'%s, or all with --take theirs"
+                                    "Resolve one with --resolve '%s=%s'%s, or all with --take %s"
                                             .formatted(
                                                     address(first),
+                                                    choice(first),
                                                     first.label().isPresent()
                                                                     && !first.property().isEmpty()
-                                                            ? ", those of a label with --resolve ':LABEL.%s=theirs'"
-                                                                    .formatted(first.property())
-                                                            : "")));
+                                                            ? ", those of a label with --resolve ':LABEL.%s=%s'"
+                                                                    .formatted(
+                                                                            first.property(),
+                                                                            choice(first))
+                                                            : "",
+                                                    choice(first))));
+            if (refusal.conflicts().stream()
+                    .anyMatch(each ->
+                            each.choices().contains("sum") && !choice(each).equals("sum"))) {
+                session.print(
+                        "For numbers, sum in place of a side applies the differences of both");
+            }
             if (refusal.conflicts().stream().anyMatch(each -> each.kind().equals(DUPLICATE))) {
                 session.print(
                         "Combine the duplicate nodes with 'hedgerow branch unify', then merge again");
@@ -50,11 +62,23 @@ public final class Conflicts {
     public static void explain(Session session, ClientException refusal) {
         for (History.Conflict each :
                 session.json() ? List.<History.Conflict>of() : refusal.conflicts()) {
-            if (each.property().isEmpty() || each.label().isPresent()) {
+            if (each.property().isEmpty() || each.label().isPresent() || hasEqualSides(each)) {
                 session.print("  " + each.problem());
-                session.print("    --resolve '%s=theirs'".formatted(address(each)));
+                session.print("    --resolve '%s=%s'".formatted(address(each), choice(each)));
             }
         }
+    }
+
+    private static boolean hasEqualSides(History.Conflict conflict) {
+        return Objects.equals(conflict.ours().value(), conflict.theirs().value());
+    }
+
+    /** The example for a hint, among the choices that the server offers. */
+    private static String choice(History.Conflict conflict) {
+        return Stream.of(hasEqualSides(conflict) ? "sum" : "theirs", "theirs", "ours")
+                .filter(conflict.choices()::contains)
+                .findFirst()
+                .orElse("theirs");
     }
 
     public static String address(History.Conflict conflict) {

@@ -21,6 +21,7 @@ import dev.hedgerow.cypher.ast.Expression.Subquery;
 import dev.hedgerow.cypher.ast.Expression.Subscript;
 import dev.hedgerow.cypher.ast.Expression.UnaryOperation;
 import dev.hedgerow.cypher.ast.Expression.Variable;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -88,6 +89,13 @@ public final class ExpressionTree {
         var names = new HashSet<String>();
         LocalVariables.addOuter(expression, names);
         return names;
+    }
+
+    /** The direct parts of an expression. */
+    public static List<Expression> operands(Expression expression) {
+        var operands = new ArrayList<Expression>();
+        var _ = hasOperand(expression, each -> !operands.add(each));
+        return operands;
     }
 
     /** Whether the expression or a part of it satisfies the condition. */

@@ -52,6 +52,7 @@ public final class CountedWriter implements GraphWriter {
     private final Map<Long, Object> created = new HashMap<>();
 
     private final List<Object> merged = new ArrayList<>();
+    private final Set<String> computed = new HashSet<>();
     private long reserved;
     private long saved;
     private long deferred;
@@ -134,8 +135,13 @@ public final class CountedWriter implements GraphWriter {
         return relationship;
     }
 
+    /** Adds the {@link Writes#computed} properties of a query that uses this writer. */
+    public void computes(Set<String> properties) {
+        computed.addAll(properties);
+    }
+
     Writes writes() {
-        return new Writes(reserved, deferred, saved, merged);
+        return new Writes(reserved, deferred, saved, merged, computed);
     }
 
     private Object end(long node) {

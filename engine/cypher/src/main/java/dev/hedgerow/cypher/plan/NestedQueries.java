@@ -1,5 +1,7 @@
 package dev.hedgerow.cypher.plan;
 
+import dev.hedgerow.cypher.Entities;
+import dev.hedgerow.cypher.PropertyFlow;
 import dev.hedgerow.cypher.ast.Clause;
 import dev.hedgerow.cypher.ast.Definition;
 import dev.hedgerow.cypher.ast.Expression;
@@ -19,6 +21,7 @@ import dev.hedgerow.cypher.parser.QueryMode;
 import dev.hedgerow.cypher.plan.QueryPlanner.Planned;
 import dev.hedgerow.cypher.procedure.Procedure;
 import dev.hedgerow.cypher.procedure.Procedures;
+import dev.hedgerow.cypher.semantic.FlowAnalysis;
 import dev.hedgerow.cypher.semantic.QueryAnalyzer;
 import dev.hedgerow.cypher.value.Budget;
 import dev.hedgerow.cypher.value.MapValue;
@@ -42,7 +45,15 @@ public final class NestedQueries implements NestedQuery.Factory {
     private final Procedures procedures;
     private final SequencedMap<Object, Prepared> plans = new LinkedHashMap<>();
 
-    private record Prepared(Planned planned, List<Expression.Parameter> parameters) {}
+    /**
+     * @param computed see {@link PropertyFlow#computed}
+     * @param computedFromEntities the same if a parameter has an entity
+     */
+    private record Prepared(
+            Planned planned,
+            List<Expression.Parameter> parameters,
+            Set<String> computed,
+            Set<String> computedFromEntities) {}
 
     public NestedQueries(Procedures procedures) {
         this.procedures = procedures;
@@ -81,6 +92,10 @@ public final class NestedQueries implements NestedQuery.Factory {
                         planned.layout());
         if (plan.isUpdate() && writer != null) {
             execution.writeFor(writer);
+            writer.computes(
+                    Entities.anyIn(text.parameters(), _ -> true)
+                            ? prepared.computedFromEntities()
+                            : prepared.computed());
         }
         return new Run(plan, execution);
     }
@@ -108,7 +123,9 @@ public final class NestedQueries implements NestedQuery.Factory {
                         new Statistics(context.graph(), Set.of(), budget),
                         procedures,
                         budget),
-                parsed.parameters());
+                parsed.parameters(),
+                FlowAnalysis.of(query, false).computed(),
+                FlowAnalysis.of(query, true).computed());
     }
 
     private static HedgerowException refused() {

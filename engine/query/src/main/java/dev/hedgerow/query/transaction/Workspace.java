@@ -29,6 +29,7 @@ import dev.hedgerow.query.admission.WriteTurns;
 import dev.hedgerow.query.admission.WriteTurns.WaitLimit;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -71,6 +72,9 @@ public final class Workspace implements AutoCloseable {
 
     /** One for each statement of a serializable transaction; empty at read committed. */
     private final List<ReadSet> reads = new ArrayList<>();
+
+    /** The properties that statements have computed from their old values. */
+    private final Set<String> computed = new HashSet<>();
 
     private WriteSet writes = new WriteSet();
     private UniqueClaims claims;
@@ -294,6 +298,11 @@ public final class Workspace implements AutoCloseable {
         draftBytes += bytes;
     }
 
+    /** Counts properties as computed from their old values, because the client has seen those. */
+    public void computes(Set<String> properties) {
+        computed.addAll(properties);
+    }
+
     /** Returns the memory of a result that the client has read. */
     public void release(long bytes) {
         memory.release(bytes);
@@ -351,6 +360,7 @@ public final class Workspace implements AutoCloseable {
     private void accept(Draft.Executed<?> draft) {
         assert draft.changes().version().commit().equals(current().commit())
                 : "a draft has the base commit of the private version";
+        computed.addAll(draft.writes().computed());
         undecodedBytes += draft.writes().saved();
         prepaidBytes += draft.writes().bytes() + draft.writes().deferred();
         writes.add(
@@ -511,9 +521,10 @@ public final class Workspace implements AutoCloseable {
                         author.message(),
                         author.actor(),
                         author.idempotencyKey());
+        CommitPolicy policy = author.policy().computing(computed);
         WriteOutcome outcome;
         try {
-            outcome = graph.commit(author.policy(), write);
+            outcome = graph.commit(policy, write);
         } catch (HedgerowException e) {
             if (e.failure() == Failure.TRANSACTION_CONFLICT) {
                 return Optional.empty();
@@ -523,7 +534,7 @@ public final class Workspace implements AutoCloseable {
                     || author.idempotencyKey().isEmpty()) {
                 throw e;
             }
-            outcome = resolveUnknownOutcome(author.policy(), write, e);
+            outcome = resolveUnknownOutcome(policy, write, e);
         }
         if (outcome instanceof WriteOutcome.Conflict || isRetryableRejection(outcome)) {
             return Optional.empty();

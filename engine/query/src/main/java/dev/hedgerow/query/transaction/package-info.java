@@ -15,10 +15,11 @@
  * servers bypass them. Reads take none; {@code LockRequests} lists what a write locks.
  *
  * <p>At read committed, the commit validates the entities that the transaction has written, and the
- * relationships of the nodes that it has deleted. So no update is lost, but write skew is possible.
- * A serializable transaction takes the same locks, keeps its first snapshot, and validates all its
- * reads. Transactions over REST are serializable, also those of one statement. Each batch of {@code
- * IN TRANSACTIONS} is a transaction of its own.
+ * relationships of the nodes that it has deleted. A statement also fails if it overwrites a value
+ * that has changed since the client saw it ({@link dev.hedgerow.query.transaction.SeenValues}). So
+ * no update is lost, but write skew is possible. A serializable transaction takes the same locks,
+ * keeps its first snapshot, and validates all its reads. Transactions over REST are serializable,
+ * also those of one statement. Each batch of {@code IN TRANSACTIONS} is a transaction of its own.
  *
  * <h2>Order of calls</h2>
  *

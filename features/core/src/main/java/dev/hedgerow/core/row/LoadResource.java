@@ -195,13 +195,19 @@ public final class LoadResource {
 
     /** Loads inputs as one atomic commit. */
     public WriteResult load(Principal principal, String graph, Load load) {
+        return load(principal, graph, load, Set.of());
+    }
+
+    /** The same for rows in which properties were computed from their old values. */
+    public WriteResult load(Principal principal, String graph, Load load, Set<String> computed) {
         Graph open = authorizer.commit(principal, LOAD_ROWS, graph, load.branch());
         WriteOutcome.Committed committed =
                 write(
                         principal,
                         open,
                         load,
-                        (policy, request) -> open.load(policy, request).orThrow());
+                        (policy, request) ->
+                                open.load(policy.computing(computed), request).orThrow());
         Optional<String> warning =
                 engine.queries()
                         .warmAfterLoad(

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -81,7 +82,8 @@ record Delta(
                         Optional.empty(),
                         Optional.empty(),
                         List.copyOf(last.values()),
-                        true));
+                        true,
+                        Set.of()));
     }
 
     private static List<?> key(Row row, Schema schema) {

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * What a commit changes, or a part of that, from another server. The change feed, the log of a
@@ -19,15 +20,18 @@ import java.util.function.Supplier;
  * @param schema the whole text, if it changes
  * @param migrations all records, if they change
  * @param isLast false if the commit continues in the next patch
+ * @param computed in a push, the properties that were computed from their old values
  */
 record Patch(
         String message,
         Optional<String> schema,
         Optional<List<AppliedMigration>> migrations,
         List<Row> rows,
-        boolean isLast) {
+        boolean isLast,
+        Set<String> computed) {
     /** The members of its JSON. */
-    static final Set<String> FIELDS = Set.of("message", "schema", "migrations", "changes", "last");
+    static final Set<String> FIELDS =
+            Set.of("message", "schema", "migrations", "changes", "last", "computed");
 
     /** The parts of one commit, which is 200 million rows. */
     private static final int PARTS_MAX = 20_000;
@@ -46,7 +50,11 @@ record Patch(
                 json.find("migrations")
                         .map(all -> all.items().stream().map(Patch::migration).toList()),
                 rows,
-                json.get("last").as(Boolean.class));
+                json.get("last").as(Boolean.class),
+                json.find("computed").stream()
+                        .flatMap(all -> all.items().stream())
+                        .map(name -> name.as(String.class))
+                        .collect(Collectors.toSet()));
     }
 
     private static AppliedMigration migration(Untrusted json) {

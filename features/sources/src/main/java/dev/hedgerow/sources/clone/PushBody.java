@@ -46,6 +46,7 @@ final class PushBody {
     private final Graph graph;
     private final String message;
     private final boolean hasSeed;
+    private List<String> computed = List.of();
     private long bytes;
     private long rows;
 
@@ -82,6 +83,12 @@ final class PushBody {
      * @param commits the log up to the second state, oldest first
      */
     void add(ViewAddress from, ViewAddress.AtTimestamp to, List<Commit> commits) {
+        computed =
+                commits.stream()
+                        .flatMap(each -> each.derivation().computed().stream())
+                        .distinct()
+                        .sorted()
+                        .toList();
         Schema reached = read(from, GraphView::schema);
         Schema last = read(to, GraphView::schema);
         Schemas.compare(reached, last).stream()
@@ -222,7 +229,9 @@ final class PushBody {
             boolean isLast) {
         ObjectNode patch =
                 JsonMapper.shared()
-                        .valueToTree(new History.Patch(text, schema, records, List.of(), isLast));
+                        .valueToTree(
+                                new History.Patch(
+                                        text, schema, records, List.of(), isLast, computed));
         // The rows are kept as text, which needs a fraction of the memory of their values.
         patch.putRawValue("changes", new RawValue("[" + String.join(",", changes) + "]"));
         lines.writeBytes(JsonMapper.shared().writeValueAsBytes(patch));

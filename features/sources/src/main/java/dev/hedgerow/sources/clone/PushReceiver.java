@@ -432,7 +432,8 @@ final class PushReceiver {
                                             (read, _) -> operation.progress(read),
                                             LoadRequest.Mode.MERGE,
                                             Optional.empty(),
-                                            true));
+                                            true),
+                                    first.computed());
         }
         first.migrations()
                 .ifPresent(records -> {

@@ -110,7 +110,8 @@ public final class VersionVector {
 
     /** The entries that are later than those of the other vector. */
     public Map<Long, CommitTimestamp> beyond(VersionVector other) {
-        Map<Long, CommitTimestamp> beyond = entries(above(other));
+        Map<Long, CommitTimestamp> beyond =
+                state == null ? new TreeMap<>(known) : entries(above(other));
         beyond.entrySet().removeIf(each -> !each.getValue().isAfter(other.of(each.getKey())));
         return beyond;
     }

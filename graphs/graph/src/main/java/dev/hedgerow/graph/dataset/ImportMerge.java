@@ -114,6 +114,7 @@ final class ImportMerge implements AutoCloseable {
         baseline = datasets.baseline(request.files().after().name());
         writes = new ImportWrites(request, datasets, files.violations(), locations, out);
         identities = new IdentityChecks(request, datasets, this::refuse);
+        conflicts.nodesReturnAs(node -> outcomes.containsKey(node) ? read(node).base() : Map.of());
         hasReferences =
                 request.files().tables().values().stream()
                         .anyMatch(table -> table.kind().isReference());
@@ -508,7 +509,7 @@ final class ImportMerge implements AutoCloseable {
                             null,
                             null,
                             theirs,
-                            "the files add it from %s to %s, and one of these nodes was deleted in the graph"
+                            "the files add it from %s to %s"
                                     .formatted(source.text(), target.text()),
                             source,
                             target);

@@ -8,6 +8,7 @@ import dev.hedgerow.graph.branch.ValueOrigins.State;
 import dev.hedgerow.graph.merge.Conflicts.ConflictRow;
 import dev.hedgerow.graph.merge.value.OpenMerge;
 import dev.hedgerow.graph.storage.GraphContext;
+import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.schema.OpenRow;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,15 +30,26 @@ record ConflictSources(GraphContext graphContext, List<State> base, State ours, 
         try (var origins = new ValueOrigins(graphContext)) {
             for (ConflictRow each : conflicts) {
                 MergeConflict conflict = each.conflict();
-                Part part =
-                        new Part(
-                                conflict.property()
-                                        .filter(_ -> conflict.kind() != MergeConflict.Kind.TO_ONE),
-                                reader(each));
+                boolean isToOne = conflict.kind() == MergeConflict.Kind.TO_ONE;
+                Part part = new Part(conflict.property().filter(_ -> !isToOne), reader(each));
+                Optional<Commit> own = origins.of(ours, each.ours(), part);
+                if (each.row().ref() instanceof Ref.EdgeRef && each.ours() instanceof Ref.NodeRef) {
+                    conflict =
+                            conflict.withProblem(
+                                    conflict.problem()
+                                            + own.map(commit ->
+                                                            ", which %s deleted"
+                                                                    .formatted(
+                                                                            commit.author()
+                                                                                    .orElse(
+                                                                                            commit
+                                                                                                    .actor())))
+                                                    .orElse(", which is missing"));
+                }
                 complete.add(
                         conflict.withCommits(
                                 base(origins, each, part),
-                                origins.of(ours, each.ours(), part),
+                                own,
                                 origins.of(theirs, each.theirs(), part)));
             }
         }
@@ -59,10 +71,7 @@ record ConflictSources(GraphContext graphContext, List<State> base, State ours, 
     private static Function<@Nullable Map<Integer, Object>, @Nullable Object> reader(
             ConflictRow conflict) {
         int property = conflict.property();
-        // only the rows of open graphs have values by name, so they never differ in a typed one
-        if (property == OpenRow.PROPERTIES
-                && !OpenMerge.properties(conflict.row().ours())
-                        .equals(OpenMerge.properties(conflict.row().theirs()))) {
+        if (property == OpenRow.PROPERTIES && conflict.conflict().row().isPresent()) {
             return row ->
                     OpenMerge.properties(row).get(conflict.conflict().property().orElseThrow());
         }

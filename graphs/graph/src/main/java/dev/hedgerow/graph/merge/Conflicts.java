@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -141,6 +142,15 @@ final class Conflicts {
      * @param digest of the three values
      */
     Resolution.@Nullable Choice choice(String id, Supplier<String> digest) {
+        return choice(id, digest, () -> false);
+    }
+
+    /** The same for a conflict that can have a sum. */
+    Resolution.@Nullable Choice choice(String id, Supplier<String> digest, BooleanSupplier hasSum) {
+        Resolution otherwise =
+                this.otherwise instanceof Resolution.Sum && !hasSum.getAsBoolean()
+                        ? null
+                        : this.otherwise;
         if (isResolved(id)) {
             used.add(id);
         }
@@ -229,7 +239,11 @@ final class Conflicts {
                                         digest,
                                         problem,
                                         Optional.empty(),
-                                        List.of()),
+                                        List.of(),
+                                        List.of(
+                                                byOurs
+                                                        ? MergeConflict.Choice.THEIRS
+                                                        : MergeConflict.Choice.OURS)),
                                 row,
                                 number));
         if (choice != null
@@ -315,6 +329,7 @@ final class Conflicts {
                                                                 caption(row),
                                                                 codec.describe(taken)),
                                                 open(row),
+                                                List.of(),
                                                 List.of()),
                                         row,
                                         RowVersions.WHOLE_ROW,

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +30,7 @@ public final class ImportConflicts {
     private final BranchSnapshot target;
     private final ThreeWayMerge merge;
     private final MergeSides sides;
+    private Function<Ref, @Nullable Map<Integer, Object>> returning = _ -> null;
 
     public ImportConflicts(
             GraphContext context,
@@ -50,15 +52,25 @@ public final class ImportConflicts {
                         ours,
                         schemas,
                         Optional.empty(),
-                        new SkippedRows(Set.of(), ours, ours, schemas.rows()));
+                        new SkippedRows(Set.of(), ours, ours, schemas.rows()),
+                        ConcurrentUpdates.none(context, ours.top().reader()));
         merge =
                 new ThreeWayMerge(
                         sides,
+                        new Choices(sides, node -> returning.apply(node)),
                         request.overwrites()
                                 ? resolving.otherwise(new MergeRequest.Resolution.Theirs())
                                 : request.otherwise().map(resolving::otherwise).orElse(resolving),
                         violations,
                         MergePreview.Page.FIRST);
+    }
+
+    /**
+     * Says with which row a node that the graph lacks would come for a relationship; null if it
+     * cannot, and an empty one if the files insert it anyway.
+     */
+    public void nodesReturnAs(Function<Ref, @Nullable Map<Integer, Object>> rows) {
+        returning = rows;
     }
 
     /** The merged row, which has our values where a conflict stays open. Null is no row. */
@@ -132,8 +144,16 @@ public final class ImportConflicts {
         var state = new ValueOrigins.State(target.branch(), target.timestamp());
         List<MergeConflict> listed =
                 new ConflictSources(context, List.of(), state, state)
-                        .of(all.listed()).stream().map(ImportConflicts::ofImport).toList();
+                        .of(all.listed().stream().map(this::withMissingEnd).toList()).stream()
+                                .map(ImportConflicts::ofImport)
+                                .toList();
         return new MergeOutcome.Conflicts(listed, all.total());
+    }
+
+    private Conflicts.ConflictRow withMissingEnd(Conflicts.ConflictRow each) {
+        return merge.choices()
+                .withMissingEnd(
+                        each, merge.conflicts(), end -> !Map.of().equals(returning.apply(end)));
     }
 
     /** The files have no commit, and are no branch. */

@@ -37,6 +37,12 @@ final class Incarnations {
     /** A search that reads more joins than this takes two incarnations for two entities. */
     private static final int JOINS_MAX = 10_000;
 
+    /**
+     * Neither a vertex, whose first bit is set, nor the first half of an entity's id, which has a
+     * version.
+     */
+    private static final long CHOSEN = 1;
+
     private final List<BranchOverlay> sides;
     private final Function<Ref, @Nullable Map<Integer, Object>> baseRows;
     private final RowMapper rows;
@@ -244,6 +250,15 @@ final class Incarnations {
         return first == second
                 ? List.of()
                 : List.of(new UUID(first, second), new UUID(second, first));
+    }
+
+    /** The id of a further row that says that somebody has chosen a join, in an id collision. */
+    static UUID chosen(UUID join) {
+        return new UUID(CHOSEN, join.getMostSignificantBits() ^ join.getLeastSignificantBits());
+    }
+
+    static boolean isChosen(Ref.NodeRef retired) {
+        return retired.key().get(0) instanceof UUID id && id.getMostSignificantBits() == CHOSEN;
     }
 
     /** The values of a row that records a join. */

@@ -55,8 +55,20 @@ final class MergeAttempt {
         var skipped = new SkippedRows(source.skipped(), ours, source.theirs(), schemas.rows());
         sides =
                 new MergeSides(
-                        source.base(), ours, source.theirs(), schemas, source.inherited(), skipped);
-        threeWay = new ThreeWayMerge(sides, task.request(), violations, listing);
+                        source.base(),
+                        ours,
+                        source.theirs(),
+                        schemas,
+                        source.inherited(),
+                        skipped,
+                        source.updates());
+        threeWay =
+                new ThreeWayMerge(
+                        sides,
+                        new Choices(sides, sides::returning),
+                        task.request(),
+                        violations,
+                        listing);
     }
 
     /** Lists the joined nodes too, which no write shows. */
@@ -127,11 +139,18 @@ final class MergeAttempt {
                 source.conflictSources(ours).of(listed), threeWay.conflicts().total());
     }
 
-    /** The conflict of a deleted node also says how many relationships depend on the choice. */
+    /**
+     * The conflict of a deleted node also says how many relationships depend on the choice, and
+     * that of a relationship which nodes.
+     */
     private ConflictRow explained(ConflictRow each) {
         RowVersions row = each.row();
         if (!(row.ref() instanceof NodeRef node && sides.isDeletedOnOneSide(row))) {
-            return each;
+            return threeWay.choices()
+                    .withMissingEnd(
+                            each,
+                            threeWay.conflicts(),
+                            end -> sides.base(end) != null || !sides.theirs().has(end));
         }
         BranchOverlay survivor = row.ours() == null ? sides.theirs() : sides.ours();
         long count = sides.edges(survivor, node).limit(COUNTED_MAX + 1).count();

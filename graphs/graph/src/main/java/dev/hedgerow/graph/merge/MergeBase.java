@@ -1,5 +1,6 @@
 package dev.hedgerow.graph.merge;
 
+import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.branch.BranchRetention;
 import dev.hedgerow.graph.branch.HeldBases;
 import dev.hedgerow.graph.branch.History;
@@ -67,6 +68,7 @@ public final class MergeBase {
     private final BranchOverlay merged;
     private final List<Candidate> best;
     private final State state;
+    private final ConcurrentUpdates updates;
     private @Nullable Map<Long, CommitTimestamp> brought;
 
     private MergeBase(
@@ -81,6 +83,7 @@ public final class MergeBase {
         this.merged = merged;
         this.ours = VersionVector.of(into);
         this.theirs = VersionVector.of(merged);
+        updates = ConcurrentUpdates.between(new UpdateLog(context, now, past), ours, theirs);
         var finder = new Finder(now, past, context);
         best = finder.best(ours.newestCommon(theirs)).orElseThrow(MergeBase::gone);
         state = best.size() == 1 ? new Single(best.getFirst().layers()) : new Virtual(finder, best);
@@ -254,6 +257,15 @@ public final class MergeBase {
         return state;
     }
 
+    ConcurrentUpdates updates() {
+        return updates;
+    }
+
+    /** That of the merge commit. */
+    Commit.Derivation derivation() {
+        return UpdateLog.summary(commits(ours));
+    }
+
     /** The states that the base consists of, newest first. */
     List<ValueOrigins.State> states() {
         return best.stream().map(Candidate::state).toList();
@@ -274,10 +286,12 @@ public final class MergeBase {
                 best.stream().map(Candidate::known).reduce(ours, VersionVector::common);
         // Most of these rows are equal on both branches, and then no base has to be read. With
         // two schemas, equal bytes prove nothing: a drop hides a value without rewriting the row.
-        boolean sharesSchema = target.schemaVersion() == merged.schemaVersion();
+        // Nor do they if a side has computed its value.
+        boolean skipsEqual =
+                target.schemaVersion() == merged.schemaVersion() && !updates.computesAny();
         return eachChanged(
                 since,
-                ref -> (sharesSchema && isSame(ref, target) && !isDeleted(ref)) || more.test(ref));
+                ref -> (skipsEqual && isSame(ref, target) && !isDeleted(ref)) || more.test(ref));
     }
 
     /** Whether the merged branch lacks a row of a base, which {@link RecreatedRows} must see. */

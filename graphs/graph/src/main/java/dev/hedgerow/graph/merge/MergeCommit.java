@@ -145,7 +145,8 @@ final class MergeCommit {
                         || request.part().filter(part -> !part.without().isEmpty()).isPresent()
                         || (keepsRows && canKeepRows(request, schema.before())),
                 authors,
-                request.provenance().withResolvers(resolvers(request)).withAuthor(author));
+                request.provenance().withResolvers(resolvers(request)).withAuthor(author),
+                base.derivation());
     }
 
     /** Blame finds the value of a side on that side, so only the other choices need a record. */
@@ -159,7 +160,7 @@ final class MergeCommit {
                 choice = decision.choice();
                 actor = decision.actor();
             }
-            if (choice instanceof Resolution.Value || choice instanceof Resolution.Base) {
+            if (!(choice instanceof Resolution.Ours || choice instanceof Resolution.Theirs)) {
                 characters += each.getKey().length() + actor.length();
                 if (characters > RESOLVER_CHARACTERS_MAX) {
                     // A resolution for a whole label must not stand in for one that is omitted.

@@ -23,10 +23,12 @@ import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.store.ExternalSorter;
 import java.util.Arrays;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +44,8 @@ import org.jspecify.annotations.Nullable;
  *       node that stays against a deletion keeps the relationships that were deleted with it.
  *   <li>Rows that were created again under a new id can lose against the deletion of their original
  *       ({@link RecreatedRows}).
- *   <li>An inserted relationship whose end is missing is a conflict.
+ *   <li>An inserted relationship whose end is missing is a conflict. If it stays, that node
+ *       returns, with the relationships that were deleted with it.
  * </ol>
  *
  * <p>Later steps revise earlier results, but never read them. Where a rule needs the result of
@@ -97,6 +100,9 @@ final class MergeResolver implements AutoCloseable {
     /** One relationship of each to-one dispute. */
     private final ExternalSorter disputes;
 
+    /** The nodes that ours has deleted, and that return for a relationship. */
+    private final Set<NodeRef> returned = new LinkedHashSet<>();
+
     /** Whether nodes exist after the merge. Finding out can read all relationships of a hub. */
     private final Cache<NodeRef, Boolean> existing =
             Caffeine.newBuilder()
@@ -149,6 +155,10 @@ final class MergeResolver implements AutoCloseable {
         recreated.resolve(changed, rows::step, this::discard);
         for (var sorted = new PeekingCursor(dangling.sorted()); sorted.peek() != null; ) {
             checkEnds(sorted);
+        }
+        // The base of a cherry-pick has relationships that ours never had.
+        if (threeWay.hasOwnBase()) {
+            returned.forEach(this::keepEdges);
         }
         return hasRows;
     }
@@ -260,8 +270,12 @@ final class MergeResolver implements AutoCloseable {
         }
         decide(row, result);
         if (result != null && sides.isDeletedOnOneSide(row)) {
-            sides.base().states().forEach(base -> sides.edges(base, node).forEach(this::keep));
+            keepEdges(node);
         }
+    }
+
+    private void keepEdges(NodeRef node) {
+        sides.base().states().forEach(base -> sides.edges(base, node).forEach(this::keep));
     }
 
     /** Whether a deleted node stays for its relationships. Otherwise, none of them remains. */
@@ -320,7 +334,8 @@ final class MergeResolver implements AutoCloseable {
                 && values.equals(row.base())
                 && values.equals(JoinedRow.settled(values))
                 && !toOne.isReplaced(row)
-                && sides.ends(edge).stream().allMatch(this::exists)) {
+                && sides.ends(edge).stream()
+                        .allMatch(end -> returned.contains(end) || exists(end))) {
             rows.set(edge, row.ours(), threeWay.checked(edge, values));
         }
     }
@@ -332,7 +347,10 @@ final class MergeResolver implements AutoCloseable {
         }
     }
 
-    /** Takes the records of one relationship. To insist on it without its ends is a violation. */
+    /**
+     * Takes the records of one relationship. To insist on it with an end that cannot return is a
+     * violation.
+     */
     private void checkEnds(PeekingCursor sorted) {
         byte[] key = Objects.requireNonNull(sorted.peek()).key();
         boolean isDiscarded = false;
@@ -341,10 +359,23 @@ final class MergeResolver implements AutoCloseable {
         }
         var edge = (EdgeRef) LoadedRow.ref(key);
         if (!isDiscarded && !sides.ends(edge).stream().allMatch(this::exists)) {
-            String problem = "it was added there, and one of its endpoints was deleted here";
-            if (!threeWay.settleWhole(sides.versions(edge), problem)) {
+            if (threeWay.keepsWithoutEnd(sides.versions(edge))) {
+                sides.ends(edge).stream().filter(end -> !exists(end)).forEach(this::bringBack);
+            } else {
                 delete(edge);
             }
+        }
+    }
+
+    private void bringBack(NodeRef node) {
+        Map<Integer, Object> row = sides.returning(node);
+        if (row != null && returned.add(node)) {
+            rows.step();
+            Sizes.charge(Sizes.of(node.tuple()));
+            rows.set(
+                    node,
+                    sides.read(sides.ours(), node),
+                    threeWay.returned(sides.versions(node), row));
         }
     }
 

@@ -38,7 +38,8 @@ record MergeSides(
         BranchOverlay theirs,
         MergeSchemas schemas,
         Optional<Predicate<Ref>> inherited,
-        SkippedRows skipped) {
+        SkippedRows skipped,
+        ConcurrentUpdates updates) {
     /** The rows with the schema after the merge. */
     RowMapper rows() {
         return schemas.rows();
@@ -76,6 +77,19 @@ record MergeSides(
         return row.ref() instanceof NodeRef
                 && (row.base() != null || row.isRecreated() || base.isVirtual())
                 && (row.ours() == null) != (row.theirs() == null);
+    }
+
+    /**
+     * The row with which a node that ours lacks returns for a relationship; null if no state has
+     * it, as after an erasure.
+     */
+    @Nullable Map<Integer, Object> returning(Ref node) {
+        Map<Integer, Object> row = read(theirs, node);
+        if (row != null) {
+            return row;
+        }
+        Map<Integer, Object> before = base(node);
+        return Objects.equals(before, JoinedRow.settled(before)) ? before : null;
     }
 
     /** Whether the merged branch has another version of a row than the base. */

@@ -53,6 +53,8 @@ sealed interface MergeSource {
 
     MergeBase.State base();
 
+    ConcurrentUpdates updates();
+
     /** See {@link MergeSides#inherited}. */
     default Optional<Predicate<Ref>> inherited() {
         return Optional.empty();
@@ -172,6 +174,11 @@ sealed interface MergeSource {
         }
 
         @Override
+        public ConcurrentUpdates updates() {
+            return base.updates();
+        }
+
+        @Override
         public Set<Ref> skipped() {
             return request.part().stream()
                     .flatMap(part -> part.without().stream())
@@ -233,6 +240,7 @@ sealed interface MergeSource {
         private final MergeRequest request;
         private final Layer log;
         private final Commit commit;
+        private final UpdateLog.Update update;
         private final ValueOrigins.State baseState;
         private final ValueOrigins.State theirState;
         private final BranchOverlay base;
@@ -249,10 +257,14 @@ sealed interface MergeSource {
                     ResolvedView.commit(target.now(), context, ViewAddress.parse(request.from()));
             BranchRecord branch = ResolvedView.branchOf(target.now(), context.id(), id);
             log = new Layer(new BranchKeys(context.id(), branch.number()), target.now());
-            commit =
-                    CommitCodec.decode(
-                            branch.name(), target.now().get(log.space().commit(id)).orElseThrow());
             boolean reverts = request.source() == Source.REVERT;
+            update =
+                    new UpdateLog.Update(
+                            target.now(),
+                            branch.number(),
+                            target.now().get(log.space().commit(id)).orElseThrow(),
+                            reverts);
+            commit = update.commit();
             if (branch.number() == BranchRecord.MAIN && id.equals(branch.created())) {
                 throw HedgerowException.of(
                         Failure.INVALID_REQUEST,
@@ -308,6 +320,16 @@ sealed interface MergeSource {
         @Override
         public MergeBase.State base() {
             return MergeBase.State.of(base);
+        }
+
+        @Override
+        public ConcurrentUpdates updates() {
+            var commits = new UpdateLog(context, target.now(), target.past());
+            VersionVector own = VersionVector.of(target.snapshot(context));
+            return new ConcurrentUpdates(
+                    commits,
+                    updates -> commits.each(own, VersionVector.of(base), updates),
+                    updates -> updates.accept(update));
         }
 
         @Override
@@ -398,7 +420,8 @@ sealed interface MergeSource {
                             ? "%s %s%s".formatted(request.source().verb(), commit.id(), subject)
                             : request.message();
             return new CommitCodec.Head(
-                    request.actor(), message, Optional.empty(), schema.version());
+                            request.actor(), message, Optional.empty(), schema.version())
+                    .with(update.derivation());
         }
     }
 
@@ -437,6 +460,11 @@ sealed interface MergeSource {
             }
             int version = part.isPresent() ? into.schemaVersion() : earlier.schemaVersion();
             schema = SchemaMerge.reverted(target.catalog(), context, into, version);
+        }
+
+        @Override
+        public ConcurrentUpdates updates() {
+            return ConcurrentUpdates.none(context, base.top().reader());
         }
 
         @Override

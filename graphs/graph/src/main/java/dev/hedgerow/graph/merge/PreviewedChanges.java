@@ -36,6 +36,7 @@ import dev.hedgerow.store.Reader.Entry;
 import dev.hedgerow.store.Tuple;
 import java.security.MessageDigest;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.HexFormat;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -78,6 +79,7 @@ final class PreviewedChanges implements ChangePage.Sink, AutoCloseable {
     private final ChangePage page;
     private final DatasetChanges datasets;
     private final Map<Long, Dataset.Consequence> migrations = new TreeMap<>();
+    private long chosenJoins;
     private final Counts.Tally tally = new Counts.Tally();
     private final Counts.Tally recreated = new Counts.Tally();
 
@@ -157,6 +159,19 @@ final class PreviewedChanges implements ChangePage.Sink, AutoCloseable {
         }
     }
 
+    private List<Dataset.Consequence> joins() {
+        String sentence =
+                "The branch has resolved %d id %s by joining different entities. Later merges take them for one, and report no collision."
+                        .formatted(chosenJoins, chosenJoins == 1 ? "collision" : "collisions");
+        return chosenJoins == 0
+                ? List.of()
+                : List.of(
+                        new Dataset.Consequence(
+                                sentence,
+                                Dataset.Consequence.Weight.WARNING,
+                                Dataset.Consequence.Subject.RESOLUTION));
+    }
+
     private void addHidden(Ref.NodeRef ref, Supplier<Change> stored) {
         if (!isVisible) {
             return;
@@ -176,7 +191,9 @@ final class PreviewedChanges implements ChangePage.Sink, AutoCloseable {
             migrations.put(
                     ref.key().number(0),
                     new Dataset.Consequence(
-                            sentence.formatted(file), Dataset.Consequence.Weight.WARNING, true));
+                            sentence.formatted(file),
+                            Dataset.Consequence.Weight.WARNING,
+                            Dataset.Consequence.Subject.MIGRATION));
         }
         if (isMigration
                 || datasets.add(
@@ -261,7 +278,8 @@ final class PreviewedChanges implements ChangePage.Sink, AutoCloseable {
                 ours.head(),
                 after.schema(),
                 steps,
-                Stream.concat(datasets.consequences().stream(), migrations.values().stream())
+                Stream.of(datasets.consequences(), migrations.values(), joins())
+                        .flatMap(Collection::stream)
                         .toList(),
                 tally.counts(),
                 recreated.counts(),
@@ -364,7 +382,17 @@ final class PreviewedChanges implements ChangePage.Sink, AutoCloseable {
         } else {
             page.visit(ref, () -> change);
         }
-        if (!change.key().type().equals(OpenRow.RETIRED)) {
+        boolean isRetired = change.key().type().equals(OpenRow.RETIRED);
+        // The review of a collision shows it as a conflict, but not one that its branch has
+        // resolved.
+        if (isRetired
+                && ref instanceof Ref.NodeRef id
+                && Incarnations.isChosen(id)
+                && sides.theirs().has(ref)) {
+            chosenJoins++;
+            hashes.add(sha.digest(ref.tuple().encode()), NOTHING);
+        }
+        if (!isRetired) {
             Tuple row =
                     Tuple.of(
                             ref.type(),

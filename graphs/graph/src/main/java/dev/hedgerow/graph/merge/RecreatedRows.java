@@ -37,6 +37,9 @@ import java.util.function.Predicate;
  * by a <i>fingerprint</i> of everything but their ids. If a side has added fewer rows with a
  * fingerprint than were deleted, each row that the other side has added beyond that number is a
  * conflict. Nothing is read unless both sides have deleted a row.
+ *
+ * <p>The relationships that find no equal one are then compared in the same way by their type and
+ * ends alone, because one that is written again between the same nodes replaces the old one.
  */
 final class RecreatedRows implements AutoCloseable {
     private static final byte[] KEY_ONLY = {};
@@ -65,6 +68,9 @@ final class RecreatedRows implements AutoCloseable {
     /** Keys of fingerprint, section, owner, type and row key. */
     private final ExternalSorter sorter;
 
+    /** The same for the second comparison. */
+    private final ExternalSorter byEnds;
+
     private final Set<Integer> deletedTypes = new HashSet<>();
 
     /**
@@ -80,6 +86,7 @@ final class RecreatedRows implements AutoCloseable {
         this.threeWayMerge = threeWayMerge;
         this.exists = exists;
         sorter = new ExternalSorter(limits.folder(), limits.partBytes());
+        byEnds = new ExternalSorter(limits.folder(), limits.partBytes());
     }
 
     /** Receives each merged row, before {@link Incarnations} aligns its versions. */
@@ -96,7 +103,7 @@ final class RecreatedRows implements AutoCloseable {
     private static boolean canGetNewId(EntityType type) {
         return hasOwnId(type)
                 || (type instanceof EdgeType edge
-                        && (hasOwnId(edge.from()) || hasOwnId(edge.to())));
+                        && (!edge.key().isEmpty() || hasOwnId(edge.from()) || hasOwnId(edge.to())));
     }
 
     /** Whether an id identifies the rows of a type, instead of their values. */
@@ -122,9 +129,11 @@ final class RecreatedRows implements AutoCloseable {
         }
         sides.eachDifferent(sides.ours(), ref -> addIfNew(ref, true, step));
         merged.accept(ref -> addIfNew(ref, false, step));
-        var sorted = new PeekingCursor(sorter.sorted());
-        for (KeyedBytes first = sorted.peek(); first != null; first = sorted.peek()) {
-            resolveGroup(sorted, Tuple.decode(first.key()).string(0), step, discard);
+        for (boolean isFirst : List.of(true, false)) {
+            var sorted = new PeekingCursor((isFirst ? sorter : byEnds).sorted());
+            for (KeyedBytes first = sorted.peek(); first != null; first = sorted.peek()) {
+                resolveGroup(sorted, Tuple.decode(first.key()).string(0), isFirst, step, discard);
+            }
         }
     }
 
@@ -148,7 +157,10 @@ final class RecreatedRows implements AutoCloseable {
     }
 
     private void add(Ref ref, Map<Integer, Object> values, Owner owner) {
-        String fingerprint = fingerprint(ref, values);
+        add(sorter, fingerprint(ref, values), ref, owner);
+    }
+
+    private static void add(ExternalSorter sorter, String fingerprint, Ref ref, Owner owner) {
         for (int section : List.of(COUNTED, LISTED)) {
             Tuple key = Tuple.of(fingerprint, section, owner.name(), ref.type(), ref.tuple());
             sorter.add(key.encode(), KEY_ONLY);
@@ -156,22 +168,32 @@ final class RecreatedRows implements AutoCloseable {
     }
 
     private void resolveGroup(
-            PeekingCursor sorted, String fingerprint, Runnable step, Consumer<Ref> discard) {
+            PeekingCursor sorted,
+            String fingerprint,
+            boolean isFirst,
+            Runnable step,
+            Consumer<Ref> discard) {
         long deleted = count(sorted, fingerprint, Owner.BASE);
         long shared = count(sorted, fingerprint, Owner.BOTH_SIDES);
         long ours = count(sorted, fingerprint, Owner.OURS);
         long theirs = count(sorted, fingerprint, Owner.THEIRS);
         long surplus = shared + Math.min(ours, theirs) < deleted ? Math.abs(ours - theirs) : 0;
+        long unmatched = deleted - shared - Math.max(ours, theirs);
         Owner creator = ours > theirs ? Owner.OURS : Owner.THEIRS;
         byte[] prefix = Tuple.of(fingerprint).encode();
         for (KeyedBytes next = sorted.peek(prefix); next != null; next = sorted.peek(prefix)) {
             sorted.skip();
             step.run();
             Tuple key = Tuple.decode(next.key());
-            if (surplus > 0 && key.string(2).equals(creator.name())) {
+            Owner owner = Owner.valueOf(key.string(2));
+            Ref ref = Ref.of(rows.schema().find((int) key.number(3)).orElseThrow(), key.tuple(4));
+            if (surplus > 0 && owner == creator) {
                 surplus--;
-                EntityType type = rows.schema().find((int) key.number(3)).orElseThrow();
-                settle(Ref.of(type, key.tuple(4)), creator == Owner.OURS, discard);
+                settle(ref, creator == Owner.OURS, discard);
+            } else if (isFirst
+                    && ref instanceof EdgeRef edge
+                    && (owner == Owner.BASE ? unmatched-- > 0 : deleted == 0)) {
+                add(byEnds, fingerprintOfEnds(edge), edge, owner);
             }
         }
     }
@@ -214,14 +236,23 @@ final class RecreatedRows implements AutoCloseable {
         EntityType type = rows.of(ref).type();
         Tuple parts = Tuple.of(ref.type(), rows.encode(ref, comparable(type, values)));
         if (ref instanceof EdgeRef edge) {
-            parts =
-                    parts.with(
-                            Tuple.ofAll(
-                                    sides.ends(edge).stream()
-                                            .map(this::fingerprintOfEnd)
-                                            .toList()));
+            parts = parts.with(fingerprintOfEnds(edge));
             parts = hasOwnId(type) ? parts : parts.with(edge.key());
         }
+        return hash(parts);
+    }
+
+    /** The key of an open graph's relationship begins with its type. */
+    private String fingerprintOfEnds(EdgeRef edge) {
+        return hash(
+                Tuple.of(
+                        edge.type(),
+                        rows.of(edge).isOpen() ? edge.key().string(0) : "",
+                        Tuple.ofAll(
+                                sides.ends(edge).stream().map(this::fingerprintOfEnd).toList())));
+    }
+
+    private static String hash(Tuple parts) {
         return HexFormat.of().formatHex(IdempotencyRecord.newDigest().digest(parts.encode()));
     }
 
@@ -259,6 +290,8 @@ final class RecreatedRows implements AutoCloseable {
 
     @Override
     public void close() {
-        sorter.close();
+        try (byEnds) {
+            sorter.close();
+        }
     }
 }

@@ -18,8 +18,7 @@ final class SeenRefs {
 
     /** Returns whether the reference is new. */
     boolean add(Ref ref) {
-        ByteBuffer hash =
-                ByteBuffer.wrap(digest.digest(Tuple.of(ref.type(), ref.tuple()).encode()));
+        ByteBuffer hash = hash(ref);
         // zero marks a free slot
         if (!put(table, hash.getLong() | 1, hash.getLong())) {
             return false;
@@ -36,13 +35,32 @@ final class SeenRefs {
         return true;
     }
 
-    private static boolean put(long[] into, long high, long low) {
-        int mask = into.length - 2;
+    boolean contains(Ref ref) {
+        if (size == 0) {
+            return false;
+        }
+        ByteBuffer hash = hash(ref);
+        return table[slot(table, hash.getLong() | 1, hash.getLong())] != 0;
+    }
+
+    private ByteBuffer hash(Ref ref) {
+        return ByteBuffer.wrap(digest.digest(Tuple.of(ref.type(), ref.tuple()).encode()));
+    }
+
+    /** The slot that has a hash, or else the free one for it. */
+    private static int slot(long[] in, long high, long low) {
+        int mask = in.length - 2;
         int at = (int) low & mask;
-        for (; into[at] != 0; at = (at + 2) & mask) {
-            if (into[at] == high && into[at + 1] == low) {
-                return false;
-            }
+        while (in[at] != 0 && (in[at] != high || in[at + 1] != low)) {
+            at = (at + 2) & mask;
+        }
+        return at;
+    }
+
+    private static boolean put(long[] into, long high, long low) {
+        int at = slot(into, high, low);
+        if (into[at] != 0) {
+            return false;
         }
         into[at] = high;
         into[at + 1] = low;

@@ -25,16 +25,19 @@ import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.OpenValues;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.Property.MergePolicy;
+import dev.hedgerow.schema.RowCheck;
 import dev.hedgerow.schema.RowDefinition;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.ValueType;
 import dev.hedgerow.schema.Values;
 import java.util.Collections;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -46,7 +49,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The three-way merge of one node or relationship, property by property: the side that differs from
  * the base wins, and two different changes conflict (Mens, "A State-of-the-Art Survey on Software
- * Merging", TSE 2002).
+ * Merging", TSE 2002). So do two equal ones, if a side has computed its value from the old one
+ * ({@link ConcurrentUpdates}).
  */
 final class ThreeWayMerge {
 
@@ -61,6 +65,8 @@ final class ThreeWayMerge {
     private final Violations violations;
     private final Conflicts conflicts;
     private final Collisions collisions;
+    private final Choices choices;
+    private final Sums sums;
     private final MergeRequest request;
     private final boolean isRevert;
     private Consumer<Ref.NodeRef> joins = _ -> {};
@@ -73,12 +79,15 @@ final class ThreeWayMerge {
      */
     ThreeWayMerge(
             MergeSides sides,
+            Choices choices,
             MergeRequest request,
             Violations violations,
             MergePreview.Page listing) {
 
         this.sides = sides;
         this.request = request;
+        this.choices = choices;
+        this.sums = new Sums(sides);
         this.rowMapper = sides.rows();
         this.target = sides.schemas().target();
 
@@ -102,6 +111,10 @@ final class ThreeWayMerge {
         return conflicts;
     }
 
+    Choices choices() {
+        return choices;
+    }
+
     /** Whether their side wins a conflict of whole rows. */
     boolean takesTheirs(RowVersions row) {
         return conflicts.choice(
@@ -115,7 +128,7 @@ final class ThreeWayMerge {
         if (silent == null) {
             var unlisted =
                     new MergePreview.Page(MergePreview.Page.FIRST.changes(), 0, Optional.empty());
-            silent = new ThreeWayMerge(sides, request, violations.fresh(), unlisted);
+            silent = new ThreeWayMerge(sides, choices, request, violations.fresh(), unlisted);
         }
         return silent;
     }
@@ -158,7 +171,8 @@ final class ThreeWayMerge {
         var theirs = row.theirs();
         // such a deletion adds nothing to recreated ends, and its own conflict names the row
         boolean deletesRecreated = row.isRecreated() && theirs == null;
-        if (Objects.equals(theirs, base)
+        boolean movesBase = ours != null && theirs != null && sums.moveBaseOf(row.ref());
+        if ((Objects.equals(theirs, base) && (!movesBase || row.areTwo()))
                 || (ours == null && theirs == null)
                 || !(deletesRecreated || collisions.accept(row))) {
             return ours;
@@ -166,7 +180,9 @@ final class ThreeWayMerge {
         if (row.areTwo() && base != null && row.joins().isEmpty()) {
             return theirs;
         }
-        if (Objects.equals(ours, base) || Objects.equals(ours, theirs)) {
+        if (!movesBase
+                && (Objects.equals(ours, base)
+                        || (Objects.equals(ours, theirs) && !canBeComputed(row)))) {
             return theirs;
         }
         if (row.ref().type() == Schema.BASELINE.number()) {
@@ -185,6 +201,10 @@ final class ThreeWayMerge {
         return rowMapper.of(row.ref()).isOpen()
                 ? byName(row, ours, theirs, row.areTwo())
                 : properties(row, ours, theirs);
+    }
+
+    private boolean canBeComputed(RowVersions row) {
+        return !Schema.isSystem(rowMapper.typeName(row.ref())) && sides.updates().computesAny();
     }
 
     /** A baseline follows its visible row, whose conflicts are recorded when that row is merged. */
@@ -224,6 +244,7 @@ final class ThreeWayMerge {
                         instanceof Resolution.Theirs;
         if (takesTheirs) {
             record(row.joins());
+            record(row.joins().stream().limit(1).map(Incarnations::chosen).toList());
         } else {
             recordReturn(row, row.ours());
         }
@@ -246,6 +267,42 @@ final class ThreeWayMerge {
         }
     }
 
+    /** Whether a side has computed a property from its old value. A key has no old value. */
+    private boolean isComputed(RowVersions row, String name) {
+        if (!canBeComputed(row)) {
+            return false;
+        }
+        EntityType type = rowMapper.of(row.ref()).type();
+        boolean isKey =
+                OpenRow.isOpen(type)
+                        ? row.base() == null
+                                && !Collections.disjoint(
+                                        OpenRow.of(Objects.requireNonNull(row.ours())).identity(),
+                                        OpenRow.identity(List.of(), Set.of(name)))
+                        : type.key().stream().anyMatch(each -> each.name().equals(name));
+        return !isKey && sides.updates().computes(row.ref(), type, name);
+    }
+
+    /** The value of the side that has changed a property, or of its conflict if both have. */
+    private @Nullable Object merged(
+            RowVersions row, String name, Supplier<Part> part, Versions stored) {
+        Object base =
+                sums.moveBaseOf(row.ref()) && part.get().policy() == MergePolicy.SUM
+                        ? sums.base(row.ref(), name, stored.base())
+                        : stored.base();
+        if (Objects.equals(base, stored.theirs())) {
+            return stored.ours();
+        }
+        if (Objects.equals(base, stored.ours())) {
+            return stored.theirs();
+        }
+        boolean areEqual =
+                Objects.equals(stored.ours(), stored.theirs())
+                        || (part.get().isInMap()
+                                && OpenMerge.areEqual(stored.ours(), stored.theirs()));
+        return areEqual && !isComputed(row, name) ? stored.ours() : settle(row, part.get(), stored);
+    }
+
     private Map<Integer, Object> properties(
             RowVersions row, Map<Integer, Object> ours, Map<Integer, Object> theirs) {
         var merged = new LinkedHashMap<Integer, Object>(ours);
@@ -257,21 +314,25 @@ final class ThreeWayMerge {
                             row.base() == null ? null : row.base().get(number),
                             ours.get(number),
                             theirs.get(number));
-            Supplier<@Nullable Object> conflict =
+            Supplier<Part> part =
                     () -> {
                         MergePolicy policy =
                                 target.find(row.ref().type())
                                         .flatMap(type -> type.shape().find(number))
                                         .map(Property::merge)
                                         .orElse(MergePolicy.MANUAL);
-                        return settle(row, new Part(property.name(), property, policy), values);
+                        return new Part(property.name(), property, policy);
                     };
             // the text of one stored query with the parameters of another is one that nobody wrote
             boolean isInseparable =
                     own.name().equals(Schema.QUERIES)
                             && !Objects.equals(values.ours(), values.theirs());
             merged.compute(
-                    number, (_, _) -> isInseparable ? conflict.get() : values.merged(conflict));
+                    number,
+                    (_, _) ->
+                            isInseparable
+                                    ? settle(row, part.get(), values)
+                                    : merged(row, property.name(), part, values));
         }
         for (RowDefinition.ComputedVector each : own.shape().computedVectors()) {
             int vector = each.vector().number();
@@ -318,10 +379,9 @@ final class ThreeWayMerge {
             properties.compute(
                     name,
                     (_, _) ->
-                            values.merged(() ->
-                                    takesTheirs
-                                            ? values.theirs()
-                                            : settleByName(row, labels, name, values)));
+                            takesTheirs
+                                    ? values.merged(values::theirs)
+                                    : mergedByName(row, labels, name, values));
         }
         leaders.forEach((name, leader) -> {
             Object taken = properties.get(leader);
@@ -346,15 +406,17 @@ final class ThreeWayMerge {
                 .values(type instanceof NodeType);
     }
 
-    private @Nullable Object settleByName(
+    private @Nullable Object mergedByName(
             RowVersions row, List<String> labels, String name, Versions values) {
-        EntityType type = target.find(row.ref().type()).orElseThrow();
-        MergePolicy policy = OpenMerge.policy(type, labels, name, values.ours(), values.theirs());
-        var part = new Part(name, type.shape().property(OpenRow.PROPERTIES), policy);
-        Object value =
-                OpenMerge.areEqual(values.ours(), values.theirs())
-                        ? values.ours()
-                        : settle(row, part, values);
+        Supplier<Part> part =
+                () -> {
+                    EntityType type = target.find(row.ref().type()).orElseThrow();
+                    return new Part(
+                            name,
+                            type.shape().property(OpenRow.PROPERTIES),
+                            OpenMerge.policy(type, labels, name, values.ours(), values.theirs()));
+                };
+        Object value = merged(row, name, part, values);
         return value == null ? null : OpenValues.stored(value);
     }
 
@@ -397,16 +459,36 @@ final class ThreeWayMerge {
         boolean isRequired() {
             return !isInMap() && !stored.nullable();
         }
+
+        /** A copy of a row with another value of it. */
+        Map<Integer, Object> set(Map<Integer, Object> row, @Nullable Object value) {
+            var copy = new LinkedHashMap<>(row);
+            var properties = new TreeMap<String, Object>(OpenMerge.properties(row));
+            properties.compute(name, (_, _) -> value);
+            copy.compute(
+                    stored.number(),
+                    (_, _) -> isInMap() ? OpenValues.ByName.of(properties) : value);
+            return copy;
+        }
     }
 
     private @Nullable Object settle(RowVersions row, Part part, Versions values) {
         String id = conflicts.idOf(row, part.name());
         String resolved = conflicts.resolvedId(row, part.name());
-        Resolution.Choice choice = conflicts.choice(resolved, () -> digest(row, part));
+        Resolution.Choice choice =
+                conflicts.choice(
+                        resolved,
+                        () -> digest(row, part),
+                        () -> sum(row, part, values).isPresent());
         boolean converts =
                 !(values.ours() instanceof RowConverter.Failed
                         || values.theirs() instanceof RowConverter.Failed);
-        if (choice == null && part.policy() != MergePolicy.MANUAL && converts) {
+        if (choice == null && part.policy() == MergePolicy.SUM) {
+            Optional<Object> sum = sum(row, part, values).flatMap(each -> valid(row, part, each));
+            if (sum.isPresent()) {
+                return sum.get();
+            }
+        } else if (choice == null && part.policy() != MergePolicy.MANUAL && converts) {
             return MergedValue.of(part.policy(), values.ours(), values.theirs());
         }
         conflicts.add(id, choice, () -> conflict(row, part, values));
@@ -415,8 +497,7 @@ final class ThreeWayMerge {
             case Resolution.Ours _ -> values.ours();
             case Resolution.Theirs _ -> values.theirs();
             case Resolution.Base _ -> {
-                if (JoinedRow.UNSETTLED.equals(values.base())
-                        || (values.base() == null && part.isRequired())) {
+                if (!hasBase(part, values)) {
                     violations.add(
                             id, "cannot choose base: the merge base has no value", OTHER_CHOICE);
                     yield values.ours();
@@ -432,13 +513,56 @@ final class ThreeWayMerge {
                         "choose ours or theirs");
                 yield values.ours();
             }
-            case Resolution.Value(Object raw) when part.isInMap() ->
-                    typed(part.stored(), Collections.singletonMap(part.name(), raw), id)
-                                    instanceof Map<?, ?> one
-                            ? one.get(part.name())
-                            : null;
-            case Resolution.Value(Object raw) -> typed(part.stored(), raw, id);
+            case Resolution.Value(Object raw) -> typed(row, part, raw, violations);
+            case Resolution.Sum _ -> {
+                Optional<Object> sum = sum(row, part, values);
+                if (sum.isEmpty()) {
+                    violations.add(
+                            id,
+                            "cannot choose sum: both sides and a known base must be numbers",
+                            OTHER_CHOICE);
+                }
+                yield sum.isEmpty() ? values.ours() : typed(row, part, sum.get(), violations);
+            }
         };
+    }
+
+    /** Empty if the conflict is not one of numbers. */
+    private Optional<Object> sum(RowVersions row, Part part, Versions values) {
+        return values.ours() instanceof Number
+                        && values.theirs() instanceof Number
+                        && !row.ref().isHidden()
+                ? MergedValue.sum(
+                        sums.base(row.ref(), part.name(), values.base()),
+                        values.ours(),
+                        values.theirs())
+                : Optional.empty();
+    }
+
+    /** A new value in the type of its property; empty if it breaks a rule. */
+    private Optional<Object> valid(RowVersions row, Part part, Object raw) {
+        Violations problems = violations.fresh();
+        return Optional.ofNullable(typed(row, part, raw, problems)).filter(_ -> problems.isEmpty());
+    }
+
+    private List<MergeConflict.Choice> choices(RowVersions row, Part part, Versions values) {
+        var offered =
+                new EnumMap<MergeConflict.Choice, Optional<Object>>(MergeConflict.Choice.class);
+        offered.put(MergeConflict.Choice.OURS, Optional.ofNullable(values.ours()));
+        offered.put(MergeConflict.Choice.THEIRS, Optional.ofNullable(values.theirs()));
+        if (hasBase(part, values)) {
+            offered.put(MergeConflict.Choice.BASE, Optional.ofNullable(values.base()));
+        }
+        sum(row, part, values)
+                .flatMap(each -> valid(row, part, each))
+                .ifPresent(sum -> offered.put(MergeConflict.Choice.SUM, Optional.of(sum)));
+        return choices.of(
+                row, value -> part.set(Objects.requireNonNull(row.ours()), value), offered);
+    }
+
+    private static boolean hasBase(Part part, Versions values) {
+        return !JoinedRow.UNSETTLED.equals(values.base())
+                && (values.base() != null || !part.isRequired());
     }
 
     private String digest(RowVersions row, Part part) {
@@ -467,10 +591,16 @@ final class ThreeWayMerge {
                         shown(values.ours()),
                         shown(values.theirs()),
                         digest(row, part),
-                        "%s: both branches changed %s"
-                                .formatted(conflicts.caption(row), part.name()),
+                        "%s: both branches changed %s%s"
+                                .formatted(
+                                        conflicts.caption(row),
+                                        part.name(),
+                                        Objects.equals(values.ours(), values.theirs())
+                                                ? " to the same value, but it was computed from the old one, so keeping it can lose an update"
+                                                : ""),
                         conflicts.open(row),
-                        List.of()),
+                        List.of(),
+                        choices(row, part, values)),
                 row,
                 part.stored().number());
     }
@@ -479,14 +609,30 @@ final class ThreeWayMerge {
         return Side.of(value instanceof RowConverter.Failed failed ? failed.input() : value);
     }
 
-    private @Nullable Object typed(Property property, @Nullable Object raw, String id) {
-        return switch (Values.typed(property, raw, id)) {
-            case Values.Typed(Object value) -> value;
+    /** A value that no side has written, and so none has checked. */
+    private @Nullable Object typed(
+            RowVersions row, Part part, @Nullable Object raw, Violations problems) {
+        String id = conflicts.idOf(row, part.name());
+        Object input = part.isInMap() ? Collections.singletonMap(part.name(), raw) : raw;
+        switch (Values.typed(part.stored(), input, id)) {
             case Values.Refused(var violation) -> {
-                violations.add(violation);
-                yield null;
+                problems.add(violation);
+                return null;
             }
-        };
+            case Values.Typed(Map<?, ?> one) when part.isInMap() -> {
+                return one.get(part.name());
+            }
+            case Values.Typed(Object value) -> {
+                var given =
+                        Collections.<Integer, @Nullable Object>singletonMap(
+                                part.stored().number(), value);
+                if (rowMapper.of(row.ref()).check().checkTyped(given, id, RowCheck.Mode.PARTIAL)
+                        instanceof RowCheck.Refused(var all)) {
+                    all.forEach(problems::add);
+                }
+                return value;
+            }
+        }
     }
 
     /**
@@ -501,6 +647,28 @@ final class ThreeWayMerge {
         return false;
     }
 
+    /** Whether a relationship that ours lacks stays, although an end is missing. */
+    boolean keepsWithoutEnd(RowVersions row) {
+        String problem =
+                row.base() == null ? "it was added there" : againstDeletion(row, "changed");
+        Resolution.Choice choice = wholeRow(row, MergeConflict.Kind.DELETED_AND_CHANGED, problem);
+        return choice instanceof Resolution.Theirs
+                || (choice instanceof Resolution.Base && row.base() != null);
+    }
+
+    /** Checks and records a node that returns against its deletion. */
+    Map<Integer, Object> returned(RowVersions row, Map<Integer, Object> values) {
+        recordReturn(row, values);
+        return checked(row.ref(), values);
+    }
+
+    /**
+     * Whether the base is in the history of the target, which that of a cherry-pick need not be.
+     */
+    boolean hasOwnBase() {
+        return request.source() != MergeRequest.Source.CHERRY_PICK;
+    }
+
     /** The choice for a conflict of whole rows; null if there is none. */
     Resolution.@Nullable Choice wholeRow(
             RowVersions row, MergeConflict.Kind kind, String problem, Mention... mentions) {
@@ -512,10 +680,11 @@ final class ThreeWayMerge {
                         ? null
                         : conflicts.choice(id, () -> conflicts.digest(row, RowVersions.WHOLE_ROW));
         conflicts.add(id, choice, () -> conflict(row, key, kind, problem, mentions));
-        return ofWholeRows(
-                id,
-                choice,
-                kind != MergeConflict.Kind.ID_COLLISION && !row.isRecreated() && hasWholeBase(row));
+        return ofWholeRows(id, choice, hasBase(row, kind));
+    }
+
+    private boolean hasBase(RowVersions row, MergeConflict.Kind kind) {
+        return kind != MergeConflict.Kind.ID_COLLISION && !row.isRecreated() && hasWholeBase(row);
     }
 
     /** The choice if it applies to whole rows; otherwise null, with a violation. */
@@ -534,7 +703,7 @@ final class ThreeWayMerge {
                 }
                 yield choice;
             }
-            case Resolution.Value _ -> {
+            case Resolution.Value _, Resolution.Sum _ -> {
                 violations.add(
                         id,
                         "a whole-row conflict cannot be resolved with a value",
@@ -577,7 +746,8 @@ final class ThreeWayMerge {
                         conflicts.digest(row, RowVersions.WHOLE_ROW),
                         conflicts.caption(row) + ": " + problem,
                         conflicts.open(row),
-                        List.of(mentions)),
+                        List.of(mentions),
+                        choices.of(row, hasBase(row, kind))),
                 row,
                 RowVersions.WHOLE_ROW);
     }

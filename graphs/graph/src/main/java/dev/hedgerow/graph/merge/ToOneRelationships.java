@@ -221,7 +221,6 @@ public final class ToOneRelationships {
      * @param merge gets the conflict
      */
     Resolution.Choice settle(Dispute dispute, ThreeWayMerge merge) {
-        Version base = dispute.base();
         Version ours = dispute.ours();
         Version theirs = dispute.theirs();
         if (ours != null && theirs != null && content(ours).equals(content(theirs))) {
@@ -231,11 +230,24 @@ public final class ToOneRelationships {
         String resolved = merge.conflicts().resolvedId(dispute.source(), property(dispute));
         Resolution.Choice choice = merge.conflicts().choice(resolved, () -> digest(dispute));
         merge.conflicts().add(id, choice, () -> conflict(dispute, id));
-        boolean hasBase =
-                !dispute.isUnsettled()
-                        && (base == null || merge.hasWholeBase(sides.stored(base.edge())));
         return Objects.requireNonNullElseGet(
-                merge.ofWholeRows(id, choice, hasBase), Resolution.Ours::new);
+                merge.ofWholeRows(id, choice, hasBase(dispute)), Resolution.Ours::new);
+    }
+
+    private boolean hasBase(Dispute dispute) {
+        Version base = dispute.base();
+        return !dispute.isUnsettled()
+                && (base == null || threeWay.hasWholeBase(sides.stored(base.edge())));
+    }
+
+    /** Whether the target can give up its relationship for that of a side. */
+    private boolean canTake(Dispute dispute, MergeConflict.Choice choice) {
+        Version ours = dispute.ours();
+        Version other = choice == MergeConflict.Choice.THEIRS ? dispute.theirs() : dispute.base();
+        return choice == MergeConflict.Choice.OURS
+                || ((ours == null || threeWay.choices().canTake(ours.edge(), ours.values(), null))
+                        && (other == null
+                                || threeWay.choices().canTake(other.edge(), null, other.values())));
     }
 
     private static <T> @Nullable T chosen(
@@ -330,7 +342,8 @@ public final class ToOneRelationships {
                                         conflicts.caption(dispute.source()),
                                         property(dispute).substring(1)),
                         conflicts.open(dispute.source()),
-                        dispute.versions().map(this::target).toList()),
+                        dispute.versions().map(this::target).toList(),
+                        Choices.of(hasBase(dispute), choice -> canTake(dispute, choice))),
                 sides.stored(old),
                 RowVersions.WHOLE_ROW,
                 dispute.ours() == null ? old : dispute.ours().edge(),

@@ -17,12 +17,13 @@
  * </pre>
  *
  * <p>For each property, the side that differs from the base wins ({@link ThreeWayMerge}). Two
- * different changes are a <i>conflict</i>, and so is a deletion against a change or a new
- * incarnation of the row, or against a new relationship at the node. A relationship of which a node
- * may have only one merges like a property ({@link ToOneRelationships}). A <i>resolution</i> in the
- * request settles a conflict; without one, the target's merge policy can settle that of a property.
- * A <i>violation</i> is a broken constraint in the result, or a resolution that cannot apply. An
- * open conflict or a violation ends the merge without a write. No merge is ever in progress between
+ * different changes are a <i>conflict</i>. So are two equal ones if a side has computed its value
+ * ({@link ConcurrentUpdates}), and a deletion against a change or a new incarnation of the row, or
+ * against a new relationship at the node. A relationship of which a node may have only one merges
+ * like a property ({@link ToOneRelationships}). A <i>resolution</i> in the request settles a
+ * conflict; without one, the target's merge policy can settle that of a property. A
+ * <i>violation</i> is a broken constraint in the result, or a resolution that cannot apply. An open
+ * conflict or a violation ends the merge without a write. No merge is ever in progress between
  * requests: the caller repeats it with resolutions.
  *
  * <p>A {@code VersionVector} says which commits a state contains. A merge of a branch raises that
@@ -60,7 +61,7 @@
  *       together.
  *   <li>Small and large merges have the same result.
  *   <li>No relationship lacks an end. A node that stays against a deletion keeps the relationships
- *       that were deleted with it.
+ *       that were deleted with it, and a relationship that stays brings back its ends.
  *   <li>The base is exact. If the store no longer keeps it, the merge fails with {@code
  *       history_gone}, because an older base would undo changes.
  * </ul>

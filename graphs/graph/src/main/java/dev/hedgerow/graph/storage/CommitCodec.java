@@ -2,6 +2,7 @@ package dev.hedgerow.graph.storage;
 
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Commit;
+import dev.hedgerow.graph.Commit.Derivation;
 import dev.hedgerow.graph.Commit.Provenance;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;
@@ -21,16 +22,19 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes the log entries of commits. The value is {@code (actor, message, merge parent or null,
  * schema version, counts, changes, settled, authors)}, followed by {@code (review, restored commit,
- * origin's commit, (conflict, resolver)…, author if known)} if the commit has a {@link Provenance}.
- * The changes are bytes, which need not be decoded to list commits; or null, if they are in
- * separate chunks; or the timestamp at which the bulk load began that contains them. All forms are
- * {@code (node or edge, kind, type, key, key, …)…}.
+ * origin's commit, (conflict, resolver)…, author if known)} if the commit has a {@link Provenance}
+ * or a {@link Derivation}, and by {@code (identity, computed property…)} for the latter. The
+ * changes are bytes, which need not be decoded to list commits; or null, if they are in separate
+ * chunks; or the timestamp at which the bulk load began that contains them. All forms are {@code
+ * (node or edge, kind, type, key, key, …)…}.
  */
 public final class CommitCodec {
     /**
@@ -45,6 +49,7 @@ public final class CommitCodec {
     private static final int CHANGES = 5;
 
     private static final int PROVENANCE = 8;
+    private static final int DERIVATION = 9;
 
     private CommitCodec() {}
 
@@ -65,18 +70,47 @@ public final class CommitCodec {
             int schemaVersion,
             boolean settled,
             List<String> authors,
-            Provenance provenance) {
+            Provenance provenance,
+            Derivation derivation) {
         /** A commit that is no merge. */
         public Head(
                 String actor,
                 String message,
                 Optional<CommitTimestamp> mergeParent,
                 int schemaVersion) {
-            this(actor, message, mergeParent, schemaVersion, false, List.of(), Provenance.NONE);
+            this(
+                    actor,
+                    message,
+                    mergeParent,
+                    schemaVersion,
+                    false,
+                    List.of(),
+                    Provenance.NONE,
+                    Derivation.NONE);
         }
 
         public Head with(Provenance other) {
-            return new Head(actor, message, mergeParent, schemaVersion, settled, authors, other);
+            return new Head(
+                    actor,
+                    message,
+                    mergeParent,
+                    schemaVersion,
+                    settled,
+                    authors,
+                    other,
+                    derivation);
+        }
+
+        public Head with(Derivation other) {
+            return new Head(
+                    actor,
+                    message,
+                    mergeParent,
+                    schemaVersion,
+                    settled,
+                    authors,
+                    provenance,
+                    other);
         }
     }
 
@@ -91,7 +125,7 @@ public final class CommitCodec {
                         changes,
                         head.settled(),
                         Tuple.ofAll(head.authors()));
-        return head.provenance().equals(Provenance.NONE) ? entry : with(entry, head.provenance());
+        return with(entry, head.provenance(), head.derivation());
     }
 
     public static Commit decode(String branch, Entry entry) {
@@ -104,12 +138,26 @@ public final class CommitCodec {
                 value.string(1),
                 decodeCounts(value.tuple(4)),
                 Math.toIntExact(value.number(3)),
-                value.size() > PROVENANCE ? provenance(value.tuple(PROVENANCE)) : Provenance.NONE);
+                value.size() > PROVENANCE ? provenance(value.tuple(PROVENANCE)) : Provenance.NONE,
+                derivation(value));
     }
 
-    private static Tuple with(Tuple entry, Provenance provenance) {
+    private static Derivation derivation(Tuple entry) {
+        if (entry.size() <= DERIVATION) {
+            return Derivation.NONE;
+        }
+        Tuple parts = entry.tuple(DERIVATION);
+        return new Derivation(
+                IntStream.range(1, parts.size())
+                        .mapToObj(parts::string)
+                        .collect(Collectors.toSet()),
+                parts.number(0));
+    }
+
+    private static Tuple with(Tuple entry, Provenance provenance, Derivation derivation) {
+        boolean isDerived = !derivation.equals(Derivation.NONE);
         var fields = new ArrayList<@Nullable Object>(entry.elements().subList(0, PROVENANCE));
-        if (!provenance.equals(Provenance.NONE)) {
+        if (isDerived || !provenance.equals(Provenance.NONE)) {
             var parts = new ArrayList<@Nullable Object>();
             parts.add(provenance.review().orElse(null));
             parts.add(provenance.restored().orElse(null));
@@ -119,6 +167,11 @@ public final class CommitCodec {
                     .forEach((conflict, actor) -> parts.add(Tuple.of(conflict, actor)));
             provenance.author().ifPresent(parts::add);
             fields.add(Tuple.ofAll(parts));
+        }
+        if (isDerived) {
+            fields.add(
+                    Tuple.of(derivation.identity())
+                            .with(derivation.computed().stream().sorted().toArray()));
         }
         return Tuple.ofAll(fields);
     }
@@ -147,6 +200,10 @@ public final class CommitCodec {
         var authors = new ArrayList<>(List.of(value.string(0)));
         value.tuple(7).elements().forEach(each -> authors.add(String.valueOf(each)));
         return authors;
+    }
+
+    public static Derivation derivation(Entry entry) {
+        return derivation(entry.tuple());
     }
 
     /** Whether the commit is a merge that can have kept a row. */
@@ -324,7 +381,7 @@ public final class CommitCodec {
         fields.set(1, message);
         fields.set(4, encode(counts));
         inline.ifPresent(keys -> fields.set(CHANGES, keys));
-        return with(Tuple.ofAll(fields), provenance).encode();
+        return with(Tuple.ofAll(fields), provenance, derivation(entry.tuple())).encode();
     }
 
     /** Encodes changed keys as one chunk, whatever their size. */

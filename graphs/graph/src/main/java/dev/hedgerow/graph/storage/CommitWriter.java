@@ -1,6 +1,7 @@
 package dev.hedgerow.graph.storage;
 
 import dev.hedgerow.graph.Change;
+import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.CommitPolicy;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.storage.CommitCodec.ChangedKey;
@@ -9,6 +10,7 @@ import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Tuple;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -56,6 +58,21 @@ public record CommitWriter(GraphContext context, Transaction tx, BranchKeys spac
                 .map(ref -> new ChangedKey(Change.Kind.INSERTED, ref));
     }
 
+    /** Each branch that runs a migration makes the same update. */
+    private static Head derived(Head head, CommitPolicy policy) {
+        if (policy.migration().isEmpty() && policy.computed().isEmpty()) {
+            return head;
+        }
+        long identity =
+                policy.migration()
+                        .map(step ->
+                                IdempotencyRecord.digestOf(
+                                        step.next().number(), step.next().checksum()))
+                        .map(digest -> ByteBuffer.wrap(digest).getLong() >>> 1)
+                        .orElse(0L);
+        return head.with(new Commit.Derivation(policy.computed(), identity));
+    }
+
     private void append(Head head, Counts counts, @Nullable Object changes) {
         CommitPolicy policy = context.policy();
         policy.condition().accept(tx);
@@ -63,7 +80,7 @@ public record CommitWriter(GraphContext context, Transaction tx, BranchKeys spac
                 GraphKeys.GRAPH,
                 space.commitTuple(),
                 CommitCodec.entry(
-                        policy.origin().map(head::with).orElse(head),
+                        derived(policy.origin().map(head::with).orElse(head), policy),
                         policy.migration().isEmpty() ? counts : counts.plus(ONE_MIGRATION),
                         changes));
         tx.putVersionstamped(GraphKeys.GRAPH, space.headTuple(), Tuple.of(Tuple.COMMIT_STAMP));

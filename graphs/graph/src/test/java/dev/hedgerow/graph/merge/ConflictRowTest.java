@@ -39,6 +39,7 @@ final class ConflictRowTest {
                         "",
                         "",
                         Optional.of(source),
+                        List.of(),
                         List.of());
         var edge =
                 new RowVersions(

@@ -156,6 +156,8 @@ final class PropertyCompiler {
                     "available: " + String.join(", ", words));
         } else if (word.equals("union") && !(type instanceof ValueType.ListOf)) {
             problems.report(mark.name(), "@merge(union) requires a list, not " + type);
+        } else if (word.equals("sum") && !type.isNumber()) {
+            problems.report(mark.name(), "@merge(sum) requires a number, not " + type);
         } else if ((word.equals("max") || word.equals("min")) && !isOrdered(type)) {
             problems.report(
                     mark.name(),

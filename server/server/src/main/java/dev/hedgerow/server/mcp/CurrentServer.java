@@ -324,7 +324,9 @@ final class CurrentServer {
                                             side(conflict.get("theirs")),
                                             side(conflict.get("base"))),
                             "enum",
-                            List.of("ours", "theirs", "base")));
+                            ReadTools.list(conflict, "choices").stream()
+                                    .filter(each -> !each.equals("value"))
+                                    .toList()));
         }
         var schema =
                 Map.of(

@@ -295,7 +295,9 @@ final class WriteTools {
                             "property",
                             "base",
                             "ours",
-                            "theirs"));
+                            "theirs",
+                            "problem",
+                            "choices"));
         }
         return conflicts;
     }

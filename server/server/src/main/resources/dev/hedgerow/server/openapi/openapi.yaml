@@ -3262,9 +3262,9 @@ components:
         ms: {type: number, description: "The time to compute both results, in milliseconds"}
         problem: {$ref: "#/components/schemas/Problem", description: "Why the query has no result, as in the response of a failed request"}
     Conflict:
-      description: "A conflict: both branches changed the same row or property in different ways."
+      description: "A conflict: both branches changed the same row or property, and one change would be lost."
       type: object
-      required: [id, entity, type, keys, kind, base, ours, theirs, digest, problem]
+      required: [id, entity, type, keys, kind, base, ours, theirs, digest, problem, choices]
       properties:
         id: {type: string, description: "The id of the conflict: the row, and the property after a dot"}
         entity: {type: string, examples: ["Airport ABE"], description: "The row. Repeat it in a resolution."}
@@ -3279,6 +3279,7 @@ components:
         theirs: {$ref: "#/components/schemas/ConflictSide", description: "The merged branch"}
         digest: {type: string, description: "A digest of the three values. A stored resolution applies while it stays the same."}
         problem: {type: string}
+        choices: {type: array, items: {type: string}, description: "The resolutions that can be merged, of `ours`, `theirs`, `base`, `sum` (the differences of both sides) and `value`"}
     ConflictChoice:
       description: "The choice for a conflict."
       type: object
@@ -3966,7 +3967,7 @@ components:
         "on": {type: string, description: "A branch that gets the rows directly. If the proposal was for it, its schema gets what that needs"}
         dryRun: {type: boolean, default: false, description: "Whether the server only reports the changes, and keeps the files"}
         overwrite: {type: boolean, default: false, description: "Whether the files replace all manual edits of their rows, and the dataset takes ownership of these rows"}
-        take: {type: string, enum: [manual, ours, theirs], description: "Resolves the conflicts that `resolutions` does not name: `ours` keeps the graph's side, and `theirs` takes that of the files"}
+        take: {type: string, enum: [manual, ours, theirs, sum], description: "Resolves the conflicts that `resolutions` does not name: `ours` keeps the graph's side, and `theirs` takes that of the files"}
         resolutions: {type: array, items: {$ref: "#/components/schemas/Resolution"}, description: "The resolutions for single conflicts, as in a merge"}
       additionalProperties: false
     LoadedImport:
@@ -4086,7 +4087,7 @@ components:
         from: {type: string}
         into: {type: string, description: "The target branch; default: `main`"}
         resolutions: {type: array, items: {$ref: "#/components/schemas/Resolution"}}
-        take: {type: string, enum: [manual, ours, theirs], description: "The default for conflicts without a resolution. `manual` rejects the merge."}
+        take: {type: string, enum: [manual, ours, theirs, sum], description: "The default for conflicts without a resolution. `manual` rejects the merge."}
         ifFrom: {type: string, description: "The merge is rejected if `from` has another head, so that it has no commit that you did not see"}
         ifHead: {type: string, description: "The merge is rejected if `into` has another head"}
         message: {type: string, maxLength: 4096}
@@ -4375,6 +4376,7 @@ components:
         migrations: {type: array, items: {$ref: "#/components/schemas/AppliedMigration"}}
         changes: {type: array, items: {$ref: "#/components/schemas/Row"}, description: "Strict rows: `insert`, `delete`, or `update` with the changed values. New nodes come before their relationships."}
         last: {type: boolean, description: "False if the commit continues in the next patch"}
+        computed: {type: array, items: {type: string}, description: "The properties that the commit has computed from their old values, or `*` for all. An equal change of them on another branch is then a conflict. That of its first patch counts."}
       additionalProperties: false
     Pick:
       description: "A request to revert or to cherry-pick one commit. In conflicts, `ours` is the branch, and `theirs` what the request would set."
@@ -4384,7 +4386,7 @@ components:
         commit: {type: string}
         "on": {type: string, description: "The branch that gets the new commit. Default: `main`."}
         resolutions: {type: array, items: {$ref: "#/components/schemas/Resolution"}}
-        take: {type: string, enum: [manual, ours, theirs], description: "The default for conflicts without a resolution. `manual` rejects the request."}
+        take: {type: string, enum: [manual, ours, theirs, sum], description: "The default for conflicts without a resolution. `manual` rejects the request."}
         ifHead: {type: string, description: "The request is rejected if the branch has another head"}
         message: {type: string, maxLength: 4096}
         reason: {type: string, maxLength: 1000, description: "Why an administrator commits although a check fails"}
@@ -4894,7 +4896,7 @@ components:
       properties:
         entity: {type: string}
         property: {type: string}
-        take: {type: string, enum: [ours, theirs, base]}
+        take: {type: string, enum: [ours, theirs, base, sum]}
         value: {description: "A value, instead of `take`"}
       additionalProperties: false
     ResolveConflict:
@@ -4904,7 +4906,7 @@ components:
       properties:
         conflict: {type: string, description: "The id of the conflict"}
         digest: {type: string, description: "The conflict's `digest` when you read it"}
-        take: {type: string, enum: [ours, theirs, base, none], description: "The side to take; `none` withdraws the resolution"}
+        take: {type: string, enum: [ours, theirs, base, sum, none], description: "The side to take; `none` withdraws the resolution"}
         value: {description: "A value, instead of `take`"}
       additionalProperties: false
     ResolveReview:
@@ -5113,7 +5115,7 @@ components:
       type: object
       required: [take, actor, at]
       properties:
-        take: {type: string, enum: [ours, theirs, base, value], description: "`ours`, `theirs`, `base` or `value`"}
+        take: {type: string, enum: [ours, theirs, base, sum, value], description: "`ours`, `theirs`, `base`, `sum` or `value`"}
         value: {description: "The value instead of a side"}
         actor: {type: string}
         at: {type: string, format: date-time}

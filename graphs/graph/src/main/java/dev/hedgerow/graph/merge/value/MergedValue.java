@@ -1,6 +1,8 @@
 package dev.hedgerow.graph.merge.value;
 
 import dev.hedgerow.kernel.ValueMap;
+import dev.hedgerow.schema.EntityType;
+import dev.hedgerow.schema.LabelRule;
 import dev.hedgerow.schema.Property.MergePolicy;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -11,6 +13,8 @@ import java.time.LocalTime;
 import java.time.OffsetTime;
 import java.time.ZonedDateTime;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -22,11 +26,57 @@ public final class MergedValue {
             MergePolicy policy, @Nullable Object ours, @Nullable Object theirs) {
         return switch (policy) {
             case OURS, MANUAL -> ours;
+            case SUM -> throw new IllegalArgumentException("a sum needs the base");
             case THEIRS -> theirs;
             case UNION -> union(ours, theirs);
             case MAX -> extreme(ours, theirs, 1);
             case MIN -> extreme(ours, theirs, -1);
         };
+    }
+
+    /** Whether a property of a type, or of one of its labels, has the policy {@code sum}. */
+    public static boolean hasSum(EntityType type) {
+        return type.properties().stream().anyMatch(each -> each.merge() == MergePolicy.SUM)
+                || type.constraints().stream()
+                        .flatMap(each -> each.labelRule().stream())
+                        .anyMatch(rule ->
+                                rule.kind() == LabelRule.Kind.MERGE_POLICY
+                                        && rule.leader().isEmpty()
+                                        && rule.argument().equals("sum"));
+    }
+
+    /**
+     * The base plus the differences of both sides; empty unless they are finite numbers. A missing
+     * base is 0. Integers and decimals are exact, and can leave the range of their type.
+     */
+    public static Optional<Object> sum(
+            @Nullable Object base, @Nullable Object ours, @Nullable Object theirs) {
+        if (!(Objects.requireNonNullElse(base, 0L) instanceof Number from
+                && ours instanceof Number one
+                && theirs instanceof Number other)) {
+            return Optional.empty();
+        }
+        List<Number> all = List.of(from, one, other);
+        if (!all.stream()
+                .allMatch(each ->
+                        each instanceof BigDecimal || Double.isFinite(each.doubleValue()))) {
+            return Optional.empty();
+        }
+        BigDecimal sum = decimal(one).add(decimal(other)).subtract(decimal(from));
+        if (all.stream().anyMatch(each -> each instanceof Double || each instanceof Float)) {
+            return Optional.of(sum.doubleValue());
+        }
+        if (all.stream().anyMatch(BigDecimal.class::isInstance)) {
+            return Optional.of(sum);
+        }
+        BigInteger integer = sum.toBigInteger();
+        return Optional.of(
+                integer.bitLength() < Long.SIZE ? (Object) integer.longValue() : integer);
+    }
+
+    /** A float counts as it is printed, so that the result does not depend on the order. */
+    private static BigDecimal decimal(Number number) {
+        return new BigDecimal(number.toString());
     }
 
     private static @Nullable Object union(@Nullable Object ours, @Nullable Object theirs) {

@@ -76,7 +76,7 @@ public final class OpenMerge {
                 Stream.concat(Stream.ofNullable(ours), Stream.ofNullable(theirs)).toList();
         boolean fits =
                 switch (policy) {
-                    case OURS, THEIRS, MANUAL -> true;
+                    case OURS, THEIRS, SUM, MANUAL -> true;
                     case UNION ->
                             values.stream().allMatch(List.class::isInstance)
                                     && values.stream()

@@ -148,6 +148,34 @@ final class OpenGraphTest {
     }
 
     @Test
+    void reviewShowsACollisionThatItsBranchHasResolvedByAJoin() throws IOException {
+        try (var server = started("CREATE (:Shop)")) {
+            for (String branch : List.of("main", "dev")) {
+                rows(server, branch, "MERGE (c:Cart {user: 1})");
+                rows(server, branch, "MATCH (c:Cart) REMOVE c:Cart SET c:Order");
+            }
+            String collision =
+                    server.post(GRAPH + "/merge", Map.of("from", "dev"))
+                            .json()
+                            .at("/conflicts/0/entity")
+                            .asString();
+            var join = List.of(Map.of("entity", collision, "take", "theirs"));
+            ok(
+                    server.post(
+                            GRAPH + "/merge",
+                            Map.of("from", "main", "into", "dev", "resolutions", join)));
+
+            String review =
+                    ok(server.post(GRAPH + "/reviews", Map.of("from", "dev", "title", "t")))
+                            .get("id")
+                            .asString();
+
+            assertThat(server.get(GRAPH + "/reviews/" + review).body())
+                    .contains("resolved 1 id collision");
+        }
+    }
+
+    @Test
     void entityThatIsCreatedAgainIsShownAndNotUnifiedWithTheDeletedOne() throws IOException {
         try (var server = started(UNIQUE)) {
             rows(server, "main", "CREATE (:P {mail: 'a', at: 1})");

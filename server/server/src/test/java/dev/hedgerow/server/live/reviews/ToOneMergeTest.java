@@ -314,7 +314,7 @@ final class ToOneMergeTest {
 
     @ParameterizedTest
     @CsvSource({"false, false", "false, true", "true, false", "true, true"})
-    void moveToADeletedTargetIsRejectedWithAdviceForAMerge(boolean isOpen, boolean isLarge) {
+    void moveToADeletedTargetBringsItBack(boolean isOpen, boolean isLarge) {
         LiveGraph graph = movedTwice(isOpen);
         run(graph, "main", "MATCH (n:City) DELETE n");
         if (isLarge) {
@@ -327,14 +327,19 @@ final class ToOneMergeTest {
                             Map.of("on", "dev", "schema", schema)));
         }
 
+        ok(graph.post(server.token(), "/merge", Map.of("from", "dev", "take", "theirs")));
+
         assertThat(
-                        graph.post(
+                        ok(graph.post(
                                         server.token(),
-                                        "/merge",
-                                        Map.of("from", "dev", "take", "theirs"))
-                                .body())
-                .contains("does not exist", "resolve the conflict with another side");
-        ok(graph.post(server.token(), "/merge", Map.of("from", "dev", "take", "ours")));
+                                        "/query",
+                                        Map.of(
+                                                "cypher",
+                                                "MATCH (:Town)-[:In]->(c:City) RETURN count(c)")))
+                                .json()
+                                .at("/rows/0/0")
+                                .asInt())
+                .isEqualTo(1);
     }
 
     @Test

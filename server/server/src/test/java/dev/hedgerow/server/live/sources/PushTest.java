@@ -123,6 +123,20 @@ final class PushTest {
 
     @ParameterizedTest
     @EnumSource(names = {"TYPED", "OPEN"})
+    void pushSaysWhichValuesWereComputed(Kind kind) {
+        ClonePair pair = cloned(kind);
+        pair.branch("count", "MERGE (i:Item {k: 1}) SET i.n = coalesce(i.n, 0) * 0 + 77");
+        ok(
+                origin.cypher(
+                        origin.token(), pair.name(), "main", "MERGE (i:Item {k: 1}) SET i.n = 77"));
+
+        Answer merged = merge(pair, ok(pair.push("count", Map.of())).text("review"));
+
+        assertThat(merged.code()).isEqualTo("merge_conflict");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"TYPED", "OPEN"})
     void pushesGiveTheRowsAndConflictsOfBranchesInOneGraph(Kind kind) {
         var random = new Random(Seeds.next());
         ClonePair pair = cloned(kind);

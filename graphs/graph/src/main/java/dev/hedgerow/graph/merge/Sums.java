@@ -1,0 +1,147 @@
+package dev.hedgerow.graph.merge;
+
+import dev.hedgerow.graph.branch.VersionVector;
+import dev.hedgerow.graph.load.JoinedRow;
+import dev.hedgerow.graph.merge.UpdateLog.Update;
+import dev.hedgerow.graph.merge.value.MergedValue;
+import dev.hedgerow.graph.merge.value.OpenMerge;
+import dev.hedgerow.graph.storage.BranchOverlay;
+import dev.hedgerow.graph.storage.Ref;
+import dev.hedgerow.schema.EntityType;
+import dev.hedgerow.schema.OpenRow;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The base from which the differences of a sum are taken, so that each update counts once. It
+ * differs from the value in the merge base in two cases:
+ *
+ * <ul>
+ *   <li>An update that both sides {@linkplain ConcurrentUpdates share} moves into the base.
+ *   <li>The states of a virtual base are summed too.
+ * </ul>
+ */
+final class Sums {
+    private final MergeSides sides;
+    private final Map<Integer, Boolean> declared = new HashMap<>();
+    private final Map<List<List<BranchOverlay>>, ConcurrentUpdates> ofBases = new HashMap<>();
+    private final Map<Update, List<BranchOverlay>> states = new HashMap<>();
+
+    /** The value in the merge of some states. */
+    private record Term(List<BranchOverlay> states, @Nullable Object value) {}
+
+    Sums(MergeSides sides) {
+        this.sides = sides;
+    }
+
+    /** Whether a row has a property with this policy whose base can differ from the stored one. */
+    boolean moveBaseOf(Ref ref) {
+        return declared.computeIfAbsent(
+                        ref.type(),
+                        type ->
+                                sides.schemas()
+                                        .target()
+                                        .find(type)
+                                        .filter(MergedValue::hasSum)
+                                        .isPresent())
+                && (sides.base().isVirtual() || !sides.updates().shared(ref).isEmpty());
+    }
+
+    /**
+     * The base of a property; {@link JoinedRow#UNSETTLED} if it is unknown.
+     *
+     * @param stored its value in the merge base
+     */
+    @Nullable Object base(Ref ref, String property, @Nullable Object stored) {
+        Object base = sides.base().isVirtual() ? virtual(ref, property) : stored;
+        return moved(ref, property, base, sides.updates());
+    }
+
+    private @Nullable Object moved(
+            Ref ref, String property, @Nullable Object base, ConcurrentUpdates updates) {
+        Object moved = base;
+        for (Update update : updates.shared(ref)) {
+            Object from = moved;
+            moved =
+                    UpdateLog.kept(
+                                    () -> {
+                                        var around =
+                                                states.computeIfAbsent(
+                                                        update, updates.log()::around);
+                                        Object before = value(around.getFirst(), ref, property);
+                                        Object after = value(around.getLast(), ref, property);
+                                        return new Term(around, joined(before, from, after, true));
+                                    })
+                            .orElse(new Term(List.of(), JoinedRow.UNSETTLED))
+                            .value();
+        }
+        return moved;
+    }
+
+    private @Nullable Object virtual(Ref ref, String property) {
+        return sides.base()
+                .merge(
+                        state -> new Term(List.of(state), value(state, ref, property)),
+                        (base, one, other) ->
+                                both(one, other, joined(ref, property, base, one, other)),
+                        (one, other) ->
+                                both(
+                                        one,
+                                        other,
+                                        Objects.equals(one.value(), other.value())
+                                                ? one.value()
+                                                : JoinedRow.UNSETTLED))
+                .value();
+    }
+
+    private @Nullable Object joined(Ref ref, String property, Term base, Term one, Term other) {
+        ConcurrentUpdates updates =
+                ofBases.computeIfAbsent(
+                        List.of(one.states(), other.states()),
+                        _ ->
+                                ConcurrentUpdates.between(
+                                        sides.updates().log(), vector(one), vector(other)));
+        Object from = moved(ref, property, base.value(), updates);
+        boolean areRivals =
+                !Objects.equals(one.value(), other.value())
+                        || updates.computes(ref, type(ref), property);
+        return joined(from, one.value(), other.value(), areRivals);
+    }
+
+    private static @Nullable Object joined(
+            @Nullable Object base, @Nullable Object one, @Nullable Object other, boolean rivals) {
+        return Objects.equals(base, other) || !rivals
+                ? one
+                : Objects.equals(base, one)
+                        ? other
+                        : MergedValue.sum(base, one, other).orElse(JoinedRow.UNSETTLED);
+    }
+
+    private static Term both(Term one, Term other, @Nullable Object value) {
+        return new Term(
+                Stream.concat(one.states().stream(), other.states().stream()).toList(), value);
+    }
+
+    private static VersionVector vector(Term term) {
+        return term.states().stream()
+                .map(VersionVector::of)
+                .reduce(VersionVector::with)
+                .orElseThrow();
+    }
+
+    private EntityType type(Ref ref) {
+        return sides.rows().of(ref).type();
+    }
+
+    private @Nullable Object value(BranchOverlay state, Ref ref, String property) {
+        Map<Integer, Object> row = sides.read(state, ref);
+        EntityType type = type(ref);
+        return row == null || OpenRow.isOpen(type)
+                ? OpenMerge.properties(row).get(property)
+                : row.get(type.property(property).orElseThrow().number());
+    }
+}
