@@ -195,6 +195,19 @@ def test_write_whose_response_is_lost_happens_once(server: Server, shop: Graph) 
     assert shop.info().counts["Customer"] == 1
 
 
+def test_lost_rows_of_a_write_are_no_empty_result(server: Server, shop: Graph) -> None:
+    token = (server.data / "token").read_text()
+    with (
+        _proxy(server) as (url, _),
+        hedgerow.connect(url, token=token) as db,
+        pytest.raises(hedgerow.HedgerowError, match="has committed") as caught,
+    ):
+        db.graph(shop.name).query("CREATE (c:Customer {id_: 'a'}) RETURN c.id_")
+
+    assert caught.value.took_effect
+    assert shop.info().counts["Customer"] == 1
+
+
 def test_lost_write_without_repetition_says_that_its_outcome_is_unknown(
     server: Server, shop: Graph
 ) -> None:

@@ -87,7 +87,8 @@ export class Graph {
         }
         const { signal, idempotencyKey = options.readOnly ? undefined : newKey(), ...fields } = options;
         const body = { ...fields, cypher, parameters: encodeParameters(parameters) };
-        return { path: this.#path("query"), body, signal, idempotencyKey, idIn: "body" as const };
+        const isKeyGenerated = options.idempotencyKey === undefined;
+        return { path: this.#path("query"), body, signal, idempotencyKey, isKeyGenerated, idIn: "body" as const };
     }
 
     #path(...names: string[]): string {

@@ -57,6 +57,11 @@ async function* read<R>(response: Response, call: Call): AsyncGenerator<R[], Omi
     }
     const { truncated, written: { counts = {}, replayed = false } = {}, warnings = [] } = summary;
     const columns = header.columns.map(({ name }) => name);
+    if (replayed && columns.length > 0 && call.isKeyGenerated) {
+        const detail =
+            "The statement has committed, but its response was lost, and its rows cannot be sent again: read the data to learn them";
+        throw errorOf(409, { code: "token_reused", detail, context: { lastCommit: header.commit } }, true);
+    }
     return { columns, commit: header.commit, truncated, counts, replayed, warnings };
 }
 

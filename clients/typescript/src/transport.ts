@@ -34,6 +34,8 @@ export interface Call extends WriteOptions {
     accept?: string;
     /** Whether it is a write that can be repeated without a key. */
     isIdempotent?: boolean;
+    /** Whether a query has a key that its caller did not choose. */
+    isKeyGenerated?: boolean;
     /** Where an attempt has the id with which it can be cancelled. */
     idIn?: "body" | "query";
 }

@@ -271,5 +271,6 @@ class QueryMethods(GraphBase):
             attempts,
             accept="application/x-ndjson",
             key=key or new_key(),
+            is_key_generated=not key,
             running=lambda: [f"/v1/running-queries/{each}" for each in attempts.ids],
         )

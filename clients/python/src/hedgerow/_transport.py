@@ -74,6 +74,7 @@ class Call:
         files: Names and content of files. They are read from the start for each attempt.
         content: The body as it is, read from the start for each attempt.
         key: The idempotency key of a write. ``None`` for a read.
+        is_key_generated: Whether a query has a key that its caller did not choose.
         is_idempotent: Whether it is a write that can be repeated without a key.
         token: Sent instead of the token of the connection.
         running: Returns the paths whose deletion ends the attempts on the server.
@@ -88,6 +89,7 @@ class Call:
     files: Sequence[tuple[str, IO[bytes]]] = ()
     accept: str = "application/json"
     key: str | None = None
+    is_key_generated: bool = False
     content: IO[bytes] | None = None
     lock_token: str | None = field(default=None, repr=False)
     is_idempotent: bool = False

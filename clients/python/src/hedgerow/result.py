@@ -260,6 +260,7 @@ class ResultStream(Iterator[Row]):
                 self._size, self._taken, self._rows = line["rows"], 0, []
                 continue
             self._summary = line["summary"]
+            self._refuse_lost_rows(line["summary"])
             for warning in line["summary"].get("warnings", ()):
                 # a frame or a scalar would hide why the result is empty
                 if warning.partition(" ")[2].startswith("Impossible "):
@@ -285,6 +286,19 @@ class ResultStream(Iterator[Row]):
             )
         while self._has_rows():
             yield self._result(size)
+
+    def _refuse_lost_rows(self, summary: Mapping[str, Any]) -> None:
+        """A write that the transport has repeated has no rows, which is no empty result."""
+        is_replayed = summary.get("written", {}).get("replayed")
+        if is_replayed and self.columns and self._call.is_key_generated:
+            problem = {
+                "status": 409,
+                "code": "token_reused",
+                "detail": "The statement has committed, but its response was lost, and its rows"
+                " cannot be sent again: read the data to learn them",
+                "context": {"lastCommit": self.commit},
+            }
+            raise error_of(problem, write=True, key=self._call.key)
 
     def result(self) -> Result:
         """The rest of the rows as one result in memory."""

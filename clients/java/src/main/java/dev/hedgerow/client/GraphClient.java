@@ -252,8 +252,8 @@ public final class GraphClient {
     }
 
     public QueryResult query(Query query) {
-        return transport.call(
-                QueryEndpoints.QUERY, new QueryInGraph(graph, ValueForm.PLAIN, query));
+        return QueryRows.whole(
+                transport, QueryEndpoints.QUERY, new QueryInGraph(graph, ValueForm.PLAIN, query));
     }
 
     /** Runs a query whose rows are read while the server computes them; the caller closes it. */

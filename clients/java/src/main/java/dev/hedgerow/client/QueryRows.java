@@ -5,6 +5,7 @@ import dev.hedgerow.api.QueryResult;
 import dev.hedgerow.client.http.Json;
 import dev.hedgerow.client.http.ResponseLines;
 import dev.hedgerow.client.http.Transport;
+import dev.hedgerow.kernel.Failure;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,21 @@ public final class QueryRows implements AutoCloseable {
     static <Q> QueryRows open(Transport transport, Endpoint<Q, QueryResult> endpoint, Q query) {
         var request = transport.request(endpoint, query).header("Accept", Endpoint.LINES);
         return new QueryRows(new ResponseLines("The result", transport.stream(request)));
+    }
+
+    /**
+     * A write that the transport has repeated has no rows, which must not pass for an empty result.
+     */
+    static <Q> QueryResult whole(Transport transport, Endpoint<Q, QueryResult> endpoint, Q query) {
+        QueryResult result = transport.call(endpoint, query);
+        if (result.written().filter(QueryResult.Written::replayed).isPresent()
+                && !result.columns().isEmpty()) {
+            throw ClientException.local(
+                    Failure.TOKEN_REUSED,
+                    "The statement has committed %s, but its response was lost, and its rows cannot be sent again: read the data to learn them"
+                            .formatted(result.commit()));
+        }
+        return result;
     }
 
     private String next() {

@@ -67,7 +67,8 @@ public final class StoredQueries {
 
     /** Runs a stored query. A mutation makes one commit. */
     public QueryResult run(String name, StoredQuery.RunStoredQuery run) {
-        return transport.call(
+        return QueryRows.whole(
+                transport,
                 StoredQueryEndpoints.RUN_STORED_QUERY,
                 new RunStoredQueryRequest(graph, name, ValueForm.PLAIN, run));
     }
@@ -82,8 +83,10 @@ public final class StoredQueries {
 
     /** Runs one query of a {@code .gq} file without storing it. */
     public QueryResult run(StoredQuery.RunGq run) {
-        return transport.call(
-                StoredQueryEndpoints.RUN_GQ, new RunGqRequest(graph, ValueForm.PLAIN, run));
+        return QueryRows.whole(
+                transport,
+                StoredQueryEndpoints.RUN_GQ,
+                new RunGqRequest(graph, ValueForm.PLAIN, run));
     }
 
     /** The same with rows that are read while the server computes them; the caller closes it. */
