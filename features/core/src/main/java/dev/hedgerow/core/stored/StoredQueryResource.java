@@ -170,6 +170,13 @@ public final class StoredQueryResource {
                             .formatted(principal.actor(), name),
                     Reason.ACTOR.with(principal.actor()));
         }
+        if (allowed.isPresent() && !mayRunAt(principal.running(name), open, at)) {
+            throw HedgerowException.of(
+                    Failure.FORBIDDEN,
+                    "The token of %s may run its queries only on main and on its own branches, got '%s': leave out 'at'"
+                            .formatted(principal.actor(), at),
+                    Reason.ACTOR.with(principal.actor()));
+        }
         ViewAddress definitions =
                 readable(
                         principal,
@@ -192,6 +199,19 @@ public final class StoredQueryResource {
         Principal runner =
                 definitions.equals(ViewAddress.MAIN) ? principal.running(name) : principal;
         return run(call, runner, open, query, request.form(), request.body());
+    }
+
+    /** Other states have rows that were withdrawn, or that nobody has reviewed or released. */
+    private static boolean mayRunAt(Principal principal, Graph graph, ViewAddress at) {
+        return at.equals(ViewAddress.MAIN)
+                || (at instanceof ViewAddress.Head(String branch)
+                        && (Permissions.mayWrite(principal, graph.entry(), branch)
+                                || Authorizer.allows(
+                                        principal,
+                                        grant ->
+                                                grant.includes(graph.id(), graph.entry().name())
+                                                        && !grant.hasAllBranches()
+                                                        && grant.includesBranch(branch))));
     }
 
     /**

@@ -425,6 +425,19 @@ class StoredQueryTest {
     }
 
     @Test
+    void limitedTokenReadsNoHistoryAndNoOtherBranch() {
+        saved("codes", Map.of("cypher", "MATCH (t:Town) RETURN t.code"));
+        ok(server.post(graph + "/branches", Map.of("name", "draft")));
+        String token = limited("write", "codes");
+
+        String commit = ok(run(token, "codes", Map.of())).get("commit").asString();
+
+        for (String at : List.of("draft", "main~1", commit)) {
+            assertThat(run(token, "codes", Map.of("at", at)).code()).as(at).isEqualTo("forbidden");
+        }
+    }
+
+    @Test
     void limitedTokenNeedsGraphsAndCannotAdminister() {
         var request =
                 new HashMap<String, Object>(Map.of("name", "app", "queries", List.of("codes")));
