@@ -301,6 +301,20 @@ def test_server_is_private_and_its_console_link_works_once(shared: hedgerow.Loca
     assert (shared.directory / "token").stat().st_mode & 0o077 == 0
 
 
+def test_console_session_ends_with_the_server_of_its_directory(tmp_path: Path) -> None:
+    with httpx.Client(trust_env=False) as page:
+        with hedgerow.open(tmp_path) as db:
+            url, _, code = db.console(browser=False).partition("/#code=")
+            session = page.post(url + "/v1/session", json={"code": code})
+            page.headers["Hedgerow-Session"] = session.json()["secret"]
+            assert page.get(url + "/v1/graphs").status_code == 200
+            server = pid(tmp_path)
+        eventually(lambda: not is_running(server))
+
+        with hedgerow.open(tmp_path) as db:
+            assert page.get(db.urls[0] + "/v1/graphs").status_code == 401
+
+
 def test_folder_with_an_emoji_and_placeholders_opens_in_the_c_locale_and_hides_from_git(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -392,7 +406,7 @@ def test_agent_shares_the_server_and_its_merge_becomes_a_review(tmp_path: Path) 
     eventually(lambda: not is_running(server))
 
 
-def test_link_and_commands_of_an_agent_work_after_its_conversation(tmp_path: Path) -> None:
+def test_commands_of_an_agent_work_after_its_conversation(tmp_path: Path) -> None:
     directory = tmp_path / "ann's memory"
     launcher = DISTRIBUTION / "bin/hedgerow"
     command = [launcher, "mcp", "--open", directory, "--as", "robin", "--branches", "agent/"]
@@ -422,11 +436,12 @@ def test_link_and_commands_of_an_agent_work_after_its_conversation(tmp_path: Pat
     console = "exec " + answer["next_step"].split("`")[3]
     with subprocess.Popen(console, shell=True, env=shell, stdout=pipe, text=True) as person:
         try:
-            assert line(person).startswith(answer["link"])
+            review = "/g/" + answer["link"].split("/g/")[1]
+            assert review in line(person)
             eventually(opened.exists)
             server = pid(directory)
             link, code = opened.read_text().split("url=")[1].rstrip('">').split("#code=")
-            assert link == answer["link"]
+            assert link.endswith(review)
             with httpx.Client(trust_env=False) as page:
                 session = page.post(link.split("/g/")[0] + "/v1/session", json={"code": code})
                 page.headers["Hedgerow-Session"] = session.json()["secret"]

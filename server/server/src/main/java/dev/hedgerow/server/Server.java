@@ -30,6 +30,7 @@ import dev.hedgerow.server.status.StatusRoutes;
 import dev.hedgerow.server.trace.OtlpTracer;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -112,10 +113,7 @@ public final class Server implements AutoCloseable {
         httpServer =
                 HttpServer.start(
                         new HttpServer.Settings(
-                                ports.choose(
-                                        ServerOption.PORT,
-                                        configuration.bind(),
-                                        configuration.port()),
+                                new InetSocketAddress(configuration.bind(), configuration.port()),
                                 files.uploads(),
                                 settings.hosts(),
                                 settings.limits(),
@@ -123,7 +121,6 @@ public final class Server implements AutoCloseable {
                         allRoutes(),
                         world,
                         meters);
-        ports.keep(ServerOption.PORT, httpServer.port());
     }
 
     private Routes allRoutes() {
@@ -160,6 +157,10 @@ public final class Server implements AutoCloseable {
                         settings.managed().isPresent(),
                         world);
         started.whenFailed(end);
+        if (settings.managed().isPresent()) {
+            // Whoever has listened at an earlier port can have read a browser's session.
+            started.core().accessTokens().sessions().endAll();
+        }
         runtime = Optional.of(started);
         files.token(started.core().accessTokens());
         tls.ifPresent(certificate -> certificate.start(started, meters));

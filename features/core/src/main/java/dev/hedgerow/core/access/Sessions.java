@@ -146,6 +146,24 @@ public final class Sessions {
         }
     }
 
+    /** Ends the sessions of all tenants. */
+    public void endAll() {
+        KeyRange all = KeyRange.prefix(SERVICE, Tuple.of("session"));
+        int ended;
+        do {
+            ended =
+                    store.transact(tx -> {
+                        List<Reader.Entry> page =
+                                tx.scan(all, SESSIONS_MAX, Reader.Direction.ASCENDING);
+                        for (Reader.Entry entry : page) {
+                            TokenCache.revoke(tx, SERVICE.key("access", entry.tuple().bytes(0)));
+                            tx.delete(entry.key());
+                        }
+                        return page.size();
+                    });
+        } while (ended == SESSIONS_MAX);
+    }
+
     /** Ends a session. Other tokens stay valid. */
     public void end(String secret) {
         if (link.call(Cell.CONTROL, END, secret)) {

@@ -13,8 +13,9 @@ import java.util.Properties;
 
 /**
  * The ports that a managed server had last, in the file {@code ports} of its directory. The next
- * start takes them again if they are free, so that links stay valid. The file is only a hint: a
- * server starts although it is damaged or cannot be written.
+ * start takes them again if they are free, so that drivers can reconnect. That of HTTP is not among
+ * them: while the directory is closed, another user could listen there, and take over the console's
+ * origin. The file is only a hint: a server starts although it is damaged or cannot be written.
  */
 public final class KeptPorts {
     static final String FILE = "ports";
@@ -35,7 +36,7 @@ public final class KeptPorts {
             } catch (IOException | IllegalArgumentException e) {
                 LOG.log(
                         Level.WARNING,
-                        "Cannot read the previously used ports, so console links will change",
+                        "Cannot read the previously used ports, so they will change",
                         e);
             }
         }
@@ -74,7 +75,7 @@ public final class KeptPorts {
             } catch (IOException e) {
                 LOG.log(
                         Level.WARNING,
-                        "Cannot save the ports, so console links will change at the next start",
+                        "Cannot save the ports, so they will change at the next start",
                         e);
             }
         }

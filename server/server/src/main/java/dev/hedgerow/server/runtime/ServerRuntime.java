@@ -110,6 +110,7 @@ public final class ServerRuntime implements AutoCloseable {
         features = Features.of(core, fleet, id, configuration, isManaged, environment);
         routes = routes(configuration.data());
         engine.parts().install(features.collect(Feature::parts));
+
         if (restoredDataFolder.isDue()) {
             features.placement().afterRestore();
             restoredDataFolder.complete();

@@ -28,20 +28,20 @@ class KeptPortsTest {
         int port;
         try (var other = new ServerSocket(0, 1, InetAddress.ofLiteral(HOST))) {
             port = other.getLocalPort();
-            new KeptPorts(Optional.of(directory)).keep(ServerOption.PORT, port);
-            assertThat(chosen(ServerOption.PORT, 0)).isZero();
+            new KeptPorts(Optional.of(directory)).keep(ServerOption.BOLT_PORT, port);
+            assertThat(chosen(ServerOption.BOLT_PORT, 0)).isZero();
         }
 
-        assertThat(chosen(ServerOption.PORT, 0)).isEqualTo(port);
-        assertThat(chosen(ServerOption.PORT, 7420)).isEqualTo(7420);
-        assertThat(chosen(ServerOption.BOLT_PORT, 0)).isZero();
+        assertThat(chosen(ServerOption.BOLT_PORT, 0)).isEqualTo(port);
+        assertThat(chosen(ServerOption.BOLT_PORT, 7420)).isEqualTo(7420);
+        assertThat(chosen(ServerOption.PORT, 0)).isZero();
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "port=x", "port=70000", "port=\\u12"})
+    @ValueSource(strings = {"", "bolt-port=x", "bolt-port=70000", "bolt-port=\\u12"})
     void damagedFileIsIgnored(String content) throws IOException {
         Files.writeString(directory.resolve(KeptPorts.FILE), content);
 
-        assertThat(chosen(ServerOption.PORT, 0)).isZero();
+        assertThat(chosen(ServerOption.BOLT_PORT, 0)).isZero();
     }
 }
