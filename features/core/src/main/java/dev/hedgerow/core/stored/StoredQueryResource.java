@@ -170,13 +170,6 @@ public final class StoredQueryResource {
                             .formatted(principal.actor(), name),
                     Reason.ACTOR.with(principal.actor()));
         }
-        if (allowed.isPresent() && !mayRunAt(principal.running(name), open, at)) {
-            throw HedgerowException.of(
-                    Failure.FORBIDDEN,
-                    "The token of %s may run its queries only on main and on its own branches, got '%s': leave out 'at'"
-                            .formatted(principal.actor(), at),
-                    Reason.ACTOR.with(principal.actor()));
-        }
         ViewAddress definitions =
                 readable(
                         principal,
@@ -194,6 +187,13 @@ public final class StoredQueryResource {
                                                             open.entry().name(),
                                                             name,
                                                             definitions)));
+        }
+        if (allowed.isPresent() && !mayRunAt(principal.running(name), open, at)) {
+            throw HedgerowException.of(
+                    Failure.FORBIDDEN,
+                    "The token of %s may run its queries only on main and on its own branches, got '%s': leave out 'at'"
+                            .formatted(principal.actor(), at),
+                    Reason.ACTOR.with(principal.actor()));
         }
         // A grant for a name is one for the text on main.
         Principal runner =
