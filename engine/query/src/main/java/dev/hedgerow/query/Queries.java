@@ -33,6 +33,7 @@ import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.kernel.ResourceAccount;
+import dev.hedgerow.kernel.StoppableAccount;
 import dev.hedgerow.kernel.ValueMap;
 import dev.hedgerow.operations.OperationType;
 import dev.hedgerow.operations.Operations;
@@ -44,7 +45,6 @@ import dev.hedgerow.query.admission.WriteTurns;
 import dev.hedgerow.query.compare.Breakage;
 import dev.hedgerow.query.embedding.EmbedOperation;
 import dev.hedgerow.query.embedding.EmbeddingQueue;
-import dev.hedgerow.query.embedding.StoppableAccount;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.search.SearchIndexes;
@@ -516,10 +516,13 @@ public final class Queries {
         Runnable check =
                 () -> {
                     if (cancellation.isRequested()) {
-                        throw HedgerowException.of(
-                                Failure.CANCELLED,
-                                "The %s was cancelled; nothing was written"
-                                        .formatted(task.title()));
+                        throw cancellation
+                                .reason()
+                                .orElseGet(() ->
+                                        HedgerowException.of(
+                                                Failure.CANCELLED,
+                                                "The %s was cancelled; nothing was written"
+                                                        .formatted(task.title())));
                     }
                     if (task.isPreview() && deadline.passed(clock)) {
                         throw HedgerowException.of(

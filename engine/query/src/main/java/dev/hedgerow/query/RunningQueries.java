@@ -293,6 +293,21 @@ public final class RunningQueries {
                 .toList();
     }
 
+    /** The owner of each transaction that is not cancelled yet. */
+    public List<String> owners() {
+        return entries.values().stream()
+                .filter(entry -> !entry.cancellation.isRequested())
+                .map(entry -> entry.job.owner())
+                .toList();
+    }
+
+    /** {@linkplain #cancel Cancels} all transactions of an owner, which fail with the reason. */
+    public void cancelAll(String owner, HedgerowException reason) {
+        entries.values().stream()
+                .filter(entry -> entry.job.owner().equals(owner))
+                .forEach(entry -> entry.cancellation.request(reason));
+    }
+
     /**
      * Cancels a listed transaction, which then fails with CANCELLED. A commit that is already in
      * progress still completes.

@@ -38,6 +38,7 @@ record ExportResource(Core core, ExportGraph operation) {
     List<Route> routes() {
         return List.of(
                 Route.replying(ArchiveEndpoints.EXPORT, this::export)
+                        .costs(Route.Cost.SCAN)
                         .needs(Privilege.READ, "export a graph")
                         .announced(),
                 Route.of(ArchiveEndpoints.START_EXPORT, this::startExport)

@@ -53,7 +53,9 @@ record ComparisonResource(Core core, ReviewResource reviews) {
     private static final int ROWS = 100;
 
     List<Route> routes() {
-        return List.of(Route.replying(StoredQueryEndpoints.COMPARE, this::compare));
+        return List.of(
+                Route.replying(StoredQueryEndpoints.COMPARE, this::compare)
+                        .costs(Route.Cost.STATEMENT));
     }
 
     private Reply compare(Call call, CompareRequest request) {

@@ -86,9 +86,14 @@ final class MergeResource {
                         .needs(Privilege.WRITE, Source.BRANCH.verb())
                         .auditedByItself(),
                 Route.of(
-                        MergeEndpoints.DRY_RUN_MERGE,
-                        (call, request) ->
-                                preview(call, request.graph(), Source.BRANCH, request.body())),
+                                MergeEndpoints.DRY_RUN_MERGE,
+                                (call, request) ->
+                                        preview(
+                                                call,
+                                                request.graph(),
+                                                Source.BRANCH,
+                                                request.body()))
+                        .costs(Route.Cost.SCAN),
                 Route.of(MergeEndpoints.CHECK_MERGE, this::check),
                 Route.replying(ReviewEndpoints.MERGE_REVIEW, this::mergeReview)
                         .needs(Privilege.APPROVE, Source.BRANCH.verb())
@@ -126,8 +131,10 @@ final class MergeResource {
     private Route dryRunPick(
             Endpoint<DryRunPickRequest, History.MergePreview> endpoint, Source source) {
         return Route.of(
-                endpoint,
-                (call, request) -> preview(call, request.graph(), source, asMerge(request.body())));
+                        endpoint,
+                        (call, request) ->
+                                preview(call, request.graph(), source, asMerge(request.body())))
+                .costs(Route.Cost.SCAN);
     }
 
     private static DryRunMerge asMerge(History.DryRunPick pick) {

@@ -136,11 +136,13 @@ final class ReviewChanges {
     List<Route> routes() {
         return List.of(
                 Route.of(
-                        ReviewEndpoints.LIST_REVIEW_CHANGES,
-                        (call, request) -> rows(call.principal(), request)),
+                                ReviewEndpoints.LIST_REVIEW_CHANGES,
+                                (call, request) -> rows(call.principal(), request))
+                        .costs(Route.Cost.SCAN),
                 Route.of(
-                        ReviewEndpoints.LIST_REVIEW_GROUPS,
-                        (call, request) -> groups(call.principal(), request)));
+                                ReviewEndpoints.LIST_REVIEW_GROUPS,
+                                (call, request) -> groups(call.principal(), request))
+                        .costs(Route.Cost.SCAN));
     }
 
     /** Runs work on the index of a merge, into the head of its target or an earlier commit. */

@@ -36,7 +36,8 @@ record ReviewConflicts(Core core, ReviewResource reviews) {
 
     List<Route> routes() {
         return List.of(
-                Route.of(ReviewEndpoints.LIST_REVIEW_CONFLICTS, this::conflicts),
+                Route.of(ReviewEndpoints.LIST_REVIEW_CONFLICTS, this::conflicts)
+                        .costs(Route.Cost.SCAN),
                 Route.of(ReviewEndpoints.RESOLVE_REVIEW, this::decide)
                         .needs(Privilege.APPROVE, DECIDE)
                         .auditedByItself());

@@ -3,6 +3,7 @@ package dev.hedgerow.http;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.HedgerowException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -43,6 +44,9 @@ final class ConnectionTracker implements Connection.Listener, AutoCloseable {
 
     /** Connections with a write in progress, ordered in the same way. */
     private final Map<EndPoint, Deadline> writing = new LinkedHashMap<>();
+
+    /** Connections with a request. */
+    private final Map<EndPoint, ActiveCall> active = new LinkedHashMap<>();
 
     private boolean running = true;
 
@@ -106,10 +110,11 @@ final class ConnectionTracker implements Connection.Listener, AutoCloseable {
     }
 
     /** Called when the header of a request has arrived. */
-    public void requestBegan(EndPoint connection) {
+    public void requestBegan(EndPoint connection, ActiveCall call) {
         lock.lock();
         try {
             idle.remove(socket(connection));
+            active.put(socket(connection), call);
         } finally {
             lock.unlock();
         }
@@ -120,6 +125,7 @@ final class ConnectionTracker implements Connection.Listener, AutoCloseable {
         EndPoint connection = socket(of);
         lock.lock();
         try {
+            active.remove(connection);
             if (open.contains(connection)) {
                 idle.remove(connection);
                 idle.put(connection, clock.deadline(timeouts.idle()));
@@ -151,6 +157,36 @@ final class ConnectionTracker implements Connection.Listener, AutoCloseable {
         }
     }
 
+    /** The account of each call. */
+    List<String> owners() {
+        lock.lock();
+        try {
+            return active.values().stream().flatMap(call -> call.owner().stream()).toList();
+
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Sheds the calls of an account, and disconnects those that wait for their client to read. */
+    void shed(String owner, HedgerowException reason) {
+        var blocked = new ArrayList<EndPoint>();
+        lock.lock();
+        try {
+            active.forEach((connection, call) -> {
+                if (call.owner().filter(owner::equals).isPresent()) {
+                    call.request().shed(reason);
+                    if (writing.containsKey(connection)) {
+                        blocked.add(connection);
+                    }
+                }
+            });
+        } finally {
+            lock.unlock();
+        }
+        blocked.forEach(EndPoint::close);
+    }
+
     /** The number of open connections. */
     public int count() {
         lock.lock();
@@ -164,6 +200,7 @@ final class ConnectionTracker implements Connection.Listener, AutoCloseable {
     private void closeOverdue() {
         while (true) {
             var overdue = new ArrayList<EndPoint>();
+            List<ActiveCall> calls;
             lock.lock();
             try {
                 if (!running) {
@@ -174,10 +211,12 @@ final class ConnectionTracker implements Connection.Listener, AutoCloseable {
                 if (overdue.isEmpty()) {
                     clock.await(lock, stopped, CHECK);
                 }
+                calls = List.copyOf(active.values());
             } finally {
                 lock.unlock();
             }
             overdue.forEach(EndPoint::close);
+            calls.forEach(ActiveCall::lookForClient);
         }
     }
 

@@ -183,6 +183,15 @@ public final class HttpCall {
         content.chargeTo(quota, owner);
     }
 
+    /**
+     * Reserves the base cost of the call until it ends.
+     *
+     * @throws HedgerowException OVERLOADED
+     */
+    public void reserve(int bytes) {
+        content.reserve(bytes);
+    }
+
     /** The body as a stream, within the limit for uploads. */
     public InputStream stream() {
         isConsumed = true;
@@ -217,6 +226,8 @@ public final class HttpCall {
         boolean present();
 
         void chargeTo(Quota quota, String owner);
+
+        void reserve(int bytes);
 
         <T> T json(Class<T> type);
 

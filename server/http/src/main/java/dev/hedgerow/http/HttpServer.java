@@ -205,6 +205,16 @@ public final class HttpServer implements AutoCloseable {
         return admissionControl.running();
     }
 
+    /** The account of each running call. */
+    public List<String> owners() {
+        return connections.owners();
+    }
+
+    /** See {@link dev.hedgerow.core.route.RunningRequest#shed}. */
+    public void shed(String owner, HedgerowException reason) {
+        connections.shed(owner, reason);
+    }
+
     /**
      * Rejects new calls, waits for the running ones until the end of the grace period, and stops to
      * listen.

@@ -72,20 +72,28 @@ final class JettyHandler extends Handler.Abstract.NonBlocking {
     @Override
     public boolean handle(Request request, Response response, Callback callback) {
         EndPoint connection = connection(request);
-        connections.requestBegan(connection);
+        var active = new ActiveCall(request.getConnectionMetaData().getConnection());
+        connections.requestBegan(connection, active);
         Request.addCompletionListener(request, _ -> connections.requestEnded(connection));
         Routes.Match match = match(request);
         var writer = new ReplyWriter(request, response, json, admissionControl, connections);
         if (match instanceof Routes.Match.Found found && found.route().probe()) {
             long begun = clock.nanos();
-            Reply reply = probe(request, found);
+            Reply reply = probe(request, found, active);
             Duration took = Duration.ofNanos(clock.nanos() - begun);
             meters.count(request.getMethod(), found.route().path(), reply.status(), took);
             writer.writeLater(reply, callback);
         } else {
             environment
                     .threads()
-                    .start("http", () -> run(request, match, response, writer, callback));
+                    .start(
+                            "http",
+                            () ->
+                                    active.request()
+                                            .run(() ->
+                                                    run(
+                                                            request, match, response, writer,
+                                                            active, callback)));
         }
         return true;
     }
@@ -99,11 +107,11 @@ final class JettyHandler extends Handler.Abstract.NonBlocking {
     }
 
     /** Answers a probe on Jetty's thread. */
-    private Reply probe(Request request, Routes.Match.Found found) {
+    private Reply probe(Request request, Routes.Match.Found found, ActiveCall active) {
         try (var reservation = new Reservation()) {
             checkAddress(request);
             admissionControl.checkOpen();
-            return found.route().handler().handle(call(request, found, reservation));
+            return found.route().handler().handle(call(request, found, reservation, active));
         } catch (HedgerowException e) {
             return Problems.reply(e);
         } catch (RuntimeException | AssertionError e) {
@@ -116,13 +124,14 @@ final class JettyHandler extends Handler.Abstract.NonBlocking {
             Routes.Match match,
             Response response,
             ReplyWriter writer,
+            ActiveCall active,
             Callback callback) {
         long begun = clock.nanos();
         Outcome outcome = new Outcome();
         Throwable failure = null;
         Span span = span(request, match);
         try {
-            serve(request, match, writer, outcome);
+            serve(request, match, writer, active, outcome);
         } catch (ClientDisconnected | IOException e) {
             outcome.disconnected = true;
             failure = e;
@@ -130,6 +139,8 @@ final class JettyHandler extends Handler.Abstract.NonBlocking {
             LOG.log(Level.ERROR, "request %s could not be answered".formatted(line(request)), e);
             failure = e;
         }
+        active.end();
+        outcome.disconnected |= active.request().isAbandoned();
         span.set("http.response.status_code", response.getStatus());
         span.close();
         // after that, request and response belong to the next call
@@ -167,7 +178,12 @@ final class JettyHandler extends Handler.Abstract.NonBlocking {
         return span;
     }
 
-    private void serve(Request request, Routes.Match match, ReplyWriter writer, Outcome outcome)
+    private void serve(
+            Request request,
+            Routes.Match match,
+            ReplyWriter writer,
+            ActiveCall active,
+            Outcome outcome)
             throws IOException {
         boolean entered = false;
         try (var reservation = new Reservation()) {
@@ -180,8 +196,9 @@ final class JettyHandler extends Handler.Abstract.NonBlocking {
             admissionControl.acquire();
             entered = true;
             reservation.join(memory, "");
-            HttpCall call = call(request, found, reservation);
-            writer.write(found.route().handler().handle(call), reservation);
+            HttpCall call = call(request, found, reservation, active);
+            writer.write(
+                    writer.encoded(found.route().handler().handle(call), reservation), reservation);
         } catch (HedgerowException e) {
             writeProblem(writer, e, request);
         } catch (RuntimeException | AssertionError | StackOverflowError e) {
@@ -228,7 +245,8 @@ final class JettyHandler extends Handler.Abstract.NonBlocking {
                         "Unknown route %s: /openapi.yaml lists all routes".formatted(path)));
     }
 
-    private HttpCall call(Request request, Routes.Match.Found found, Reservation reservation) {
+    private HttpCall call(
+            Request request, Routes.Match.Found found, Reservation reservation, ActiveCall active) {
         Map<String, String> headers = new LinkedHashMap<>();
         for (HttpField field : request.getHeaders()) {
             headers.putIfAbsent(field.getName().toLowerCase(Locale.ROOT), field.getValue());
@@ -250,7 +268,7 @@ final class JettyHandler extends Handler.Abstract.NonBlocking {
                 head,
                 found.parameters(),
                 HttpCall.parsed(query == null ? "" : query),
-                new RequestContent(request, json, settings, reservation, clock));
+                new RequestContent(request, json, settings, reservation, active, clock));
     }
 
     private HedgerowException unexpected(Throwable e, Request request) {

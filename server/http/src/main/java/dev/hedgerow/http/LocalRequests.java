@@ -143,6 +143,11 @@ public final class LocalRequests {
         }
 
         @Override
+        public void reserve(int bytes) {
+            // likewise
+        }
+
+        @Override
         public <T> T json(Class<T> type) {
             return json.read(body, type);
         }

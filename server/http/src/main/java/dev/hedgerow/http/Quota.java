@@ -73,10 +73,11 @@ public final class Quota {
      * Adds to the memory of a call.
      *
      * @param held the present memory of the call
+     * @param leavesRoom whether it must leave a quarter free, unless it is the owner's only call
      * @throws HedgerowException OVERLOADED if other calls use too much; REQUEST_TOO_LARGE if it
      *     could never fit
      */
-    void take(String owner, long held, long more) {
+    void take(String owner, long held, long more, boolean leavesRoom) {
         lock.lock();
         try {
             Usage usage = usages.getOrDefault(owner, Usage.NONE);
@@ -87,12 +88,15 @@ public final class Quota {
                                 .formatted(bytesMax >> 20, named(owner), advice(held + more)),
                         Reason.MEMORY_MAX.with(bytesMax));
             }
-            if (usage.bytes() + more > bytesMax) {
+            long room = leavesRoom && usage.calls() > 1 ? bytesMax / 4 : 0;
+            if (usage.bytes() + more > bytesMax - room) {
                 throw HedgerowException.of(
                         Failure.OVERLOADED,
                         "Other requests are using the %,d MiB of memory available to %s: try again%s"
                                 .formatted(
-                                        bytesMax >> 20, named(owner), advice(usage.bytes() + more)),
+                                        bytesMax >> 20,
+                                        named(owner),
+                                        advice(usage.bytes() + more + room)),
                         Reason.MEMORY_MAX.with(bytesMax));
             }
             usages.put(owner, new Usage(usage.calls(), usage.bytes() + more));

@@ -5,6 +5,7 @@ import dev.hedgerow.core.route.LineSink;
 import dev.hedgerow.core.route.Problems;
 import dev.hedgerow.core.route.Reply;
 import dev.hedgerow.kernel.AdmissionControl;
+import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -73,6 +74,17 @@ final class ReplyWriter {
         response.write(true, ByteBuffer.wrap(bytes), callback);
     }
 
+    /** Converts a value to its text, so that a slow client does not keep the value alive too. */
+    Reply encoded(Reply reply, Reservation reservation) {
+        if (!(reply instanceof Reply.Json(int status, Object value, String type, var headers))) {
+            return reply;
+        }
+        byte[] text = json.bytes(value, reservation);
+        // Writing it takes this again.
+        reservation.give(JsonBodies.memory(text.length));
+        return new Reply.Bytes(status, text, type, headers);
+    }
+
     /**
      * Writes a response. A complete response counts as used memory until the client has read it.
      */
@@ -86,14 +98,14 @@ final class ReplyWriter {
             case Reply.Committed committed -> committed(committed, reservation);
             case Reply.Relay relay -> relay(relay);
             case Reply.Lines lines -> {
-                begin(lines, "application/x-ndjson", Stage.LINES);
+                begin(lines, "application/x-ndjson", Stage.LINES, reservation);
                 if (!isHead()) {
                     lines.writing().write(new Lines());
                 }
                 out.close();
             }
             case Reply.Archive archive -> {
-                begin(archive, "application/zip", Stage.ARCHIVE);
+                begin(archive, "application/zip", Stage.ARCHIVE, reservation);
                 if (!isHead()) {
                     out = new ZipOutputStream(out);
                     archive.files().accept(this::entry);
@@ -101,7 +113,7 @@ final class ReplyWriter {
                 out.close();
             }
             case Reply.Events events -> {
-                begin(events, "text/event-stream", Stage.EVENTS);
+                begin(events, "text/event-stream", Stage.EVENTS, reservation);
                 if (!isHead()) {
                     flush();
                     events.telling().tell(new Events());
@@ -114,6 +126,10 @@ final class ReplyWriter {
     /** Reports a failure: as a problem document, or at the end of a response that has begun. */
     void fail(HedgerowException e) throws IOException {
         var document = Problems.document(e);
+        if (e.failure() == Failure.OVERLOADED && !response.isCommitted()) {
+            // Clients retry after the status, and not after a last line.
+            stage = Stage.NOT_BEGUN;
+        }
         switch (stage) {
             case NOT_BEGUN, WHOLE -> {
                 response.reset();
@@ -174,10 +190,10 @@ final class ReplyWriter {
         return HttpMethod.HEAD.is(request.getMethod());
     }
 
-    private void begin(Reply reply, String type, Stage next) {
+    private void begin(Reply reply, String type, Stage next, Reservation reservation) {
         head(reply, type);
         stage = next;
-        out = new ResponseStream(request, response, connections).buffered(BUFFER);
+        out = new ResponseStream(request, response, connections).buffered(BUFFER, reservation);
         if (isHead()) { // The length of the empty content is not that of a GET.
             flush();
         }

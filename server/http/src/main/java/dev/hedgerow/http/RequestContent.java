@@ -36,23 +36,26 @@ final class RequestContent implements HttpCall.Content {
     private final JsonBodies json;
     private final HttpServer.Settings settings;
     private final Reservation reservation;
+    private final ActiveCall active;
     private final Clock clock;
     private byte @Nullable [] read;
-
-    /** The first owner of the request is its account; later ones are its tenant. */
-    private @Nullable String account;
 
     RequestContent(
             Request request,
             JsonBodies json,
             HttpServer.Settings settings,
             Reservation reservation,
+            ActiveCall active,
             Clock clock) {
         this.request = request;
         this.json = json;
         this.settings = settings;
         this.reservation = reservation;
+        this.active = active;
         this.clock = clock;
+        if (!present()) {
+            active.received();
+        }
     }
 
     @Override
@@ -64,7 +67,12 @@ final class RequestContent implements HttpCall.Content {
     @Override
     public void chargeTo(Quota quota, String owner) {
         reservation.join(quota, owner);
-        account = account == null ? owner : account;
+        active.belongTo(owner);
+    }
+
+    @Override
+    public void reserve(int bytes) {
+        reservation.takeBase(bytes);
     }
 
     @Override
@@ -109,6 +117,7 @@ final class RequestContent implements HttpCall.Content {
                 reservation.take(2L * part.length);
                 body.write(part);
             } while (part.length == size);
+            active.received();
             return body.toByteArray();
         } catch (IOException e) {
             throw HedgerowException.causedBy(
@@ -147,7 +156,7 @@ final class RequestContent implements HttpCall.Content {
                         .maxMemoryPartSize(FIELD_BYTES_MAX)
                         .useFilesForPartsWithoutFileName(false)
                         .build();
-        var claim = DiskClaim.of(account == null ? "" : account, settings.folder());
+        var claim = DiskClaim.of(active.owner().orElse(""), settings.folder());
         try {
             Content.Source body = Content.Source.from(charged(stream(), type, claim));
             return form(MultiPartFormData.getParts(body, request, type, config), filePart, claim);

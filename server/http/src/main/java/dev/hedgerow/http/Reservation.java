@@ -5,6 +5,8 @@ import java.util.List;
 
 /** The quotas that one call uses. One thread uses it; {@link #close} releases everything. */
 public final class Reservation implements AutoCloseable {
+    private static final int LARGE_BYTES = 64 << 10;
+
     private final List<Share> shares = new ArrayList<>();
     private long bytes;
 
@@ -21,10 +23,21 @@ public final class Reservation implements AutoCloseable {
 
     /** Reserves memory in every quota, or in none. */
     public void take(long more) {
+        take(more, false);
+    }
+
+    /**
+     * Reserves a base cost or a buffer. Large ones leave a quarter of each quota to small requests.
+     */
+    void takeBase(long more) {
+        take(more, more >= LARGE_BYTES);
+    }
+
+    private void take(long more, boolean leavesRoom) {
         int taken = 0;
         try {
             for (Share share : shares) {
-                share.quota().take(share.owner(), bytes, more);
+                share.quota().take(share.owner(), bytes, more, leavesRoom);
                 taken++;
             }
             bytes += more;

@@ -1,5 +1,6 @@
 package dev.hedgerow.http;
 
+import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -16,6 +17,9 @@ import org.eclipse.jetty.server.Response;
  */
 final class ResponseStream extends OutputStream {
     private static final int PART = 64 << 10;
+
+    /** The base cost of a route covers it. */
+    private static final int FIRST_BUFFER = 16 << 10;
 
     private final EndPoint connection;
     private final Response response;
@@ -81,51 +85,76 @@ final class ResponseStream extends OutputStream {
 
     /**
      * Collects small writes. A response that never fills the buffer is one packet, with its length.
+     * The buffer stays small if the reservation cannot grow.
      */
-    OutputStream buffered(int bytesMax) {
-        return new OutputStream() {
-            private byte[] buffer = new byte[512];
-            private int length;
+    OutputStream buffered(int wanted, Reservation reservation) {
+        return new Buffered(wanted, reservation);
+    }
 
-            @Override
-            public void write(int single) throws IOException {
-                write(new byte[] {(byte) single}, 0, 1);
-            }
+    private final class Buffered extends OutputStream {
+        private final int wanted;
+        private final Reservation reservation;
+        private int bytesMax = FIRST_BUFFER;
+        private boolean hasAsked;
+        private byte[] buffer = new byte[512];
+        private int length;
 
-            @Override
-            public void write(byte[] bytes, int offset, int count) throws IOException {
-                if (length > 0 && length + count > bytesMax) {
-                    flush();
-                }
-                if (count >= bytesMax) {
-                    ResponseStream.this.write(bytes, offset, count);
-                    return;
-                }
-                if (length + count > buffer.length) {
-                    buffer = Arrays.copyOf(buffer, Math.min(bytesMax, 2 * (length + count)));
-                }
-                System.arraycopy(bytes, offset, buffer, length, count);
-                length += count;
-            }
+        Buffered(int wanted, Reservation reservation) {
+            this.wanted = wanted;
+            this.reservation = reservation;
+        }
 
-            @Override
-            public void flush() throws IOException {
-                send(false, taken());
-            }
+        @Override
+        public void write(int single) throws IOException {
+            write(new byte[] {(byte) single}, 0, 1);
+        }
 
-            @Override
-            public void close() throws IOException {
-                if (!closed) {
-                    closed = true;
-                    send(true, taken());
-                }
+        @Override
+        public void write(byte[] bytes, int offset, int count) throws IOException {
+            if (length + count > bytesMax && !hasAsked) {
+                grow();
             }
+            if (length > 0 && length + count > bytesMax) {
+                flush();
+            }
+            if (count >= bytesMax) {
+                ResponseStream.this.write(bytes, offset, count);
+                return;
+            }
+            if (length + count > buffer.length) {
+                buffer = Arrays.copyOf(buffer, Math.min(bytesMax, 2 * (length + count)));
+            }
+            System.arraycopy(bytes, offset, buffer, length, count);
+            length += count;
+        }
 
-            private ByteBuffer taken() {
-                var all = ByteBuffer.wrap(buffer, 0, length);
-                length = 0;
-                return all;
+        @Override
+        public void flush() throws IOException {
+            send(false, taken());
+        }
+
+        @Override
+        public void close() throws IOException {
+            if (!closed) {
+                closed = true;
+                send(true, taken());
             }
-        };
+        }
+
+        private void grow() {
+            hasAsked = true;
+            try {
+                reservation.takeBase(wanted);
+                bytesMax = wanted;
+            } catch (HedgerowException _) {
+                // More and smaller writes are only slower.
+            }
+        }
+
+        private ByteBuffer taken() {
+            var all = ByteBuffer.wrap(buffer, 0, length);
+            length = 0;
+            return all;
+        }
     }
 }

@@ -4,6 +4,7 @@ import dev.hedgerow.api.ServerStatus;
 import dev.hedgerow.api.ServerStatus.Version;
 import dev.hedgerow.bolt.BoltLimits;
 import dev.hedgerow.bolt.BoltServer;
+import dev.hedgerow.core.route.Route;
 import dev.hedgerow.http.HttpRoute;
 import dev.hedgerow.http.HttpServer;
 import dev.hedgerow.http.Limits;
@@ -11,11 +12,14 @@ import dev.hedgerow.http.Routes;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.Heap;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.query.RunningQueries;
 import dev.hedgerow.server.bolt.BoltEndpoint;
 import dev.hedgerow.server.cell.Gateway;
 import dev.hedgerow.server.dynamodb.DynamoDbEndpoint;
 import dev.hedgerow.server.mcp.McpRoute;
+import dev.hedgerow.server.rest.HeapWatchdog;
 import dev.hedgerow.server.rest.RestContext;
 import dev.hedgerow.server.runtime.ClusterStart;
 import dev.hedgerow.server.runtime.KeptPorts;
@@ -28,6 +32,7 @@ import dev.hedgerow.server.runtime.ServerTls;
 import dev.hedgerow.server.status.Liveness;
 import dev.hedgerow.server.status.StatusRoutes;
 import dev.hedgerow.server.trace.OtlpTracer;
+import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.net.InetSocketAddress;
@@ -59,6 +64,7 @@ public final class Server implements AutoCloseable {
     private final Settings settings;
     private final Optional<OtlpTracer> tracer;
     private final Environment world;
+    private final HeapWatchdog watchdog;
     private final RestContext restContext;
     private final Gateway gateway;
     private final PrometheusMeterRegistry meters =
@@ -93,9 +99,13 @@ public final class Server implements AutoCloseable {
                         .map(url ->
                                 new OtlpTracer(url, logging.sample(), settings.version(), machine));
         world = tracer.isEmpty() ? machine : machine.withTracer(tracer.get());
+        watchdog = new HeapWatchdog(Heap.system(), world);
         restContext =
                 new RestContext(
-                        world, configuration.quotas(), settings.limits().bodies().memoryMax());
+                        world,
+                        configuration.quotas(),
+                        settings.limits().bodies().memoryMax(),
+                        watchdog);
         gateway = new Gateway(restContext, world);
         var version =
                 new Version(
@@ -204,8 +214,22 @@ public final class Server implements AutoCloseable {
 
     /** Admits requests to the started runtime, and registers its metrics. */
     public void serve() {
+        serve(runtime().routes());
+    }
+
+    /** The same with other declarations of the routes. */
+    public void serve(List<Route> routes) {
         gateway.open(runtime().core().locator(), runtime().cellClient(), meters);
-        restContext.open(runtime().core(), runtime().routes());
+        restContext.open(runtime().core(), routes);
+        RunningQueries statements = runtime().core().engine().queries().running();
+        watchdog.start(
+                List.of(
+                        new HeapWatchdog.Work(statements::owners, statements::cancelAll),
+                        new HeapWatchdog.Work(httpServer::owners, httpServer::shed)));
+        FunctionCounter.builder(
+                        "hedgerow.heap.cancellations", watchdog, HeapWatchdog::cancellations)
+                .description("Times that a nearly full heap has cancelled the requests of a caller")
+                .register(meters);
         runtime().measure(meters, configuration.data(), world);
         tracer.ifPresent(traces -> traces.measure(meters));
     }
@@ -314,6 +338,7 @@ public final class Server implements AutoCloseable {
     /** Closes the ports, and then the runtime. */
     @Override
     public void close() {
+        watchdog.close();
         closeBolt();
         tls.ifPresent(ServerTls::close);
         httpServer.close();

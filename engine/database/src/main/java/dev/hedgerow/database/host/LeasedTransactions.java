@@ -146,6 +146,11 @@ public final class LeasedTransactions {
         return required(key).run(number, request);
     }
 
+    /** Cancels the running statement, and with it the transaction. It does not wait. */
+    public void cancel(String key) {
+        find(key).ifPresent(lease -> lease.cancellation.request());
+    }
+
     /** Refuses new transactions with SHUTTING_DOWN, and waits for the open ones to end. */
     public void drain(Duration max) {
         var _ = admission.drain(max);

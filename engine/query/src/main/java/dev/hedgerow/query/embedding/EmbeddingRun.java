@@ -9,6 +9,7 @@ import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.StoppableAccount;
 import dev.hedgerow.operations.Progress;
 import dev.hedgerow.schema.Vector;
 import java.time.Duration;

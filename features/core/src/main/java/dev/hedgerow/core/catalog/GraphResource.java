@@ -157,7 +157,7 @@ public final class GraphResource {
                 Route.replying(GraphEndpoints.FORK_GRAPH, this::fork)
                         .needs(Privilege.CREATE, FORK_GRAPH)
                         .auditedByItself(),
-                Route.replying(GraphEndpoints.DUMP_GRAPH, this::dump),
+                Route.replying(GraphEndpoints.DUMP_GRAPH, this::dump).costs(Route.Cost.SCAN),
                 Route.of(GraphEndpoints.LOAD_DUMP, this::loadDump)
                         .needs(Privilege.ADMINISTER, LOAD_DUMP),
                 Route.of(StorageEndpoints.UNDELETE_GRAPH, this::undelete)

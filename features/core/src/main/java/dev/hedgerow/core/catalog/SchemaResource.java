@@ -209,7 +209,7 @@ public final class SchemaResource {
     public List<Route> routes() {
         return List.of(
                 Route.replying(SchemaEndpoints.SHOW_SCHEMA, this::show),
-                Route.of(SchemaEndpoints.PLAN_SCHEMA, this::plan),
+                Route.of(SchemaEndpoints.PLAN_SCHEMA, this::plan).costs(Route.Cost.SCAN),
                 Route.replying(SchemaEndpoints.APPLY_SCHEMA, this::apply)
                         .needs(Privilege.SCHEMA, CHANGE_SCHEMA)
                         .onlyCommits());

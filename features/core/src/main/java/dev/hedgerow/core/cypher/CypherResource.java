@@ -19,6 +19,7 @@ import dev.hedgerow.core.route.Parameters;
 import dev.hedgerow.core.route.Reply;
 import dev.hedgerow.core.route.ResponseFormats;
 import dev.hedgerow.core.route.Route;
+import dev.hedgerow.core.route.RunningRequest;
 import dev.hedgerow.cypher.ValueSizes;
 import dev.hedgerow.database.host.CheckedTransaction;
 import dev.hedgerow.database.host.CheckedTransaction.Settings;
@@ -83,6 +84,7 @@ public final class CypherResource {
     public List<Route> routes() {
         return List.of(
                 Route.replying(QueryEndpoints.QUERY, this::query)
+                        .costs(Route.Cost.STATEMENT)
                         .needs(Privilege.READ, QUERY)
                         .unaudited("It commits, and its commands have the entries of their routes"),
                 Route.of(QueryEndpoints.CHECK_QUERY, this::check),
@@ -186,6 +188,7 @@ public final class CypherResource {
                                 Optional.empty()),
                         execution.isReadOnly(),
                         execution.message());
+        RunningRequest.current().whenAbandoned(settings.cancellation()::request);
         Function<CommitTimestamp, QueryViews> views =
                 commit ->
                         new QueryViews(
@@ -259,7 +262,9 @@ public final class CypherResource {
                         graph,
                         engine.past(graph, at),
                         settings)) {
-            return transaction.answer(query);
+            return RunningRequest.current()
+                    .whenAbandoned(
+                            settings.cancellation()::request, () -> transaction.answer(query));
         }
     }
 

@@ -55,8 +55,8 @@ public final class SearchResource {
 
     public List<Route> routes() {
         return List.of(
-                Route.of(RowEndpoints.FIND, this::find),
-                Route.of(RowEndpoints.SEARCH, this::search));
+                Route.of(RowEndpoints.FIND, this::find).costs(Route.Cost.SCAN),
+                Route.of(RowEndpoints.SEARCH, this::search).costs(Route.Cost.SCAN));
     }
 
     private FindResult.SearchResult search(Call call, SearchInGraph request) {

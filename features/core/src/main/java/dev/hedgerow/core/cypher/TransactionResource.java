@@ -14,6 +14,7 @@ import dev.hedgerow.core.route.Call;
 import dev.hedgerow.core.route.Parameters;
 import dev.hedgerow.core.route.Reply;
 import dev.hedgerow.core.route.Route;
+import dev.hedgerow.core.route.RunningRequest;
 import dev.hedgerow.database.host.CheckedTransaction;
 import dev.hedgerow.database.host.LeasedTransactions;
 import dev.hedgerow.graph.CommitPolicy;
@@ -59,7 +60,8 @@ public final class TransactionResource {
     public List<Route> routes() {
         return Stream.of(
                         Route.of(TransactionEndpoints.BEGIN_TRANSACTION, this::begin),
-                        Route.replying(TransactionEndpoints.RUN_STATEMENT, this::run),
+                        Route.replying(TransactionEndpoints.RUN_STATEMENT, this::run)
+                                .costs(Route.Cost.STATEMENT),
                         Route.of(TransactionEndpoints.COMMIT_TRANSACTION, this::commit),
                         Route.of(TransactionEndpoints.RENEW_TRANSACTION, this::renew),
                         Route.of(TransactionEndpoints.ROLL_BACK_TRANSACTION, this::rollBack))
@@ -144,8 +146,12 @@ public final class TransactionResource {
                                 limits.maxRows(),
                                 isStreamed ? Long.MAX_VALUE : limits.maxBytes()));
         Graph graph = open(call, request.graph());
+        String key = key(call, graph, request.transaction());
         QueryAnswer answer =
-                leased.run(key(call, graph, request.transaction()), body.number(), query);
+                RunningRequest.current()
+                        .whenAbandoned(
+                                () -> leased.cancel(key),
+                                () -> leased.run(key, body.number(), query));
         var views =
                 new QueryViews(
                         graph.entry().name(),

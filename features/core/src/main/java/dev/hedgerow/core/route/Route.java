@@ -15,13 +15,33 @@ import java.util.function.Function;
  *     if another one has none.
  * @param audit how a call gets into the audit log. By default a read does not, and a change that
  *     needs an administrator is announced. The server does not start if another change has none.
+ * @param cost by default {@link Cost#SMALL}, with which a route cannot stream rows
  */
 public record Route(
         Endpoint<?, ?> endpoint,
         BiFunction<Call, Object, Reply> handler,
         Optional<Right> right,
-        Optional<Audit> audit) {
+        Optional<Audit> audit,
+        Cost cost) {
     private static final Audit ANNOUNCED = new Audit.Announced(_ -> "");
+
+    /**
+     * The memory that admission reserves for a call before its body is read. What grows with a
+     * request is charged on top: its body, the rows that it collects, and a large response.
+     *
+     * @param paysForLines whether the largest line of its stream counts as working memory, because
+     *     nothing else has charged the row behind it
+     */
+    public record Cost(int bytes, boolean paysForLines) {
+        /** A thread, headers, and a small body and response. */
+        public static final Cost SMALL = new Cost(32 << 10, false);
+
+        /** Also the first buffer of a stream. The engine charges the rows of a statement. */
+        public static final Cost STATEMENT = new Cost(48 << 10, false);
+
+        /** A page of rows, which in a scan of the store is 1 MiB and one row, and its buffers. */
+        public static final Cost SCAN = new Cost(2 << 20, true);
+    }
 
     /** How a call gets into the audit log. */
     public sealed interface Audit {
@@ -65,7 +85,12 @@ public record Route(
                 Optional.of(new Right(Privilege.READ, "read", false))
                         .filter(_ -> endpoint.effect() == Endpoint.Effect.READ),
                 Optional.<Audit>of(new Audit.None("It only reads"))
-                        .filter(_ -> endpoint.effect() == Endpoint.Effect.READ));
+                        .filter(_ -> endpoint.effect() == Endpoint.Effect.READ),
+                Cost.SMALL);
+    }
+
+    public Route costs(Cost declared) {
+        return new Route(endpoint, handler, right, audit, declared);
     }
 
     public Route needs(Privilege level, String action) {
@@ -73,7 +98,8 @@ public record Route(
                 endpoint,
                 handler,
                 Optional.of(new Right(level, action, false)),
-                audit.or(() -> Optional.of(ANNOUNCED).filter(_ -> level == Privilege.ADMINISTER)));
+                audit.or(() -> Optional.of(ANNOUNCED).filter(_ -> level == Privilege.ADMINISTER)),
+                cost);
     }
 
     /** For stored queries, and for what any caller may know about itself. */
@@ -87,7 +113,8 @@ public record Route(
                 endpoint,
                 handler,
                 Optional.of(new Right(Privilege.ADMINISTER, action, true)),
-                audit);
+                audit,
+                cost);
     }
 
     /** For a read that takes a whole graph out. */
@@ -119,7 +146,7 @@ public record Route(
     }
 
     private Route with(Audit declared) {
-        return new Route(endpoint, handler, right, Optional.of(declared));
+        return new Route(endpoint, handler, right, Optional.of(declared), cost);
     }
 
     /** Whether it needs more than the right to read. Cypher needs that only for its commit. */

@@ -47,7 +47,7 @@ record BlameResource(Engine engine, Authorizer authorizer) {
     private static final int SCANNED_MAX = 250_000;
 
     Route route() {
-        return Route.of(RowEndpoints.BLAME, this::blame);
+        return Route.of(RowEndpoints.BLAME, this::blame).costs(Route.Cost.SCAN);
     }
 
     private History.Blame blame(Call call, BlameRequest request) {

@@ -93,9 +93,10 @@ public final class RowResource {
                         .needs(Privilege.WRITE, WRITE_ROWS)
                         .onlyCommits(),
                 Route.of(RowEndpoints.SHOW_NODE, this::node),
-                Route.of(RowEndpoints.NODE_HISTORY, this::history),
-                Route.of(RowEndpoints.RELATIONSHIP_HISTORY, this::relationshipHistory),
-                Route.of(RowEndpoints.DIFF, this::diff),
+                Route.of(RowEndpoints.NODE_HISTORY, this::history).costs(Route.Cost.SCAN),
+                Route.of(RowEndpoints.RELATIONSHIP_HISTORY, this::relationshipHistory)
+                        .costs(Route.Cost.SCAN),
+                Route.of(RowEndpoints.DIFF, this::diff).costs(Route.Cost.SCAN),
                 new BlameResource(engine, authorizer).route(),
                 new FeedResource(engine, authorizer).route());
     }

@@ -69,9 +69,11 @@ public final class StoredQueryResource {
     public List<Route> routes() {
         return List.of(
                 Route.replying(StoredQueryEndpoints.RUN_STORED_QUERY, this::runStored)
+                        .costs(Route.Cost.STATEMENT)
                         .admittingLimitedTokens()
                         .onlyCommits(),
                 Route.replying(StoredQueryEndpoints.RUN_GQ, this::runGq)
+                        .costs(Route.Cost.STATEMENT)
                         .needs(Privilege.READ, QUERY)
                         .onlyCommits(),
                 Route.of(StoredQueryEndpoints.LIST_STORED_QUERIES, this::list)

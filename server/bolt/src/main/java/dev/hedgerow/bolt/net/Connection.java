@@ -16,8 +16,10 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
@@ -32,6 +34,8 @@ final class Connection extends ByteToMessageDecoder implements Link {
 
     /** The newest first. Tools for web pages bundle drivers of 4.4. */
     private static final int[] VERSIONS = {54, 53, 52, 51, 50, 44};
+
+    private static final Duration PROBE = Duration.ofMillis(500);
 
     private final Channel channel;
     private final Session.Context context;
@@ -48,6 +52,8 @@ final class Connection extends ByteToMessageDecoder implements Link {
     private volatile long idleSince;
     private volatile Write last;
 
+    private final AtomicBoolean isProbing = new AtomicBoolean();
+
     /**
      * @param isInMessage whether it ends inside a message, which an empty chunk would end
      */
@@ -60,7 +66,7 @@ final class Connection extends ByteToMessageDecoder implements Link {
         this.channel = channel;
         this.context = context;
         this.clock = context.environment().clock();
-        this.inbox = new Inbox(clock, channel.config()::setAutoRead);
+        this.inbox = new Inbox(clock, this::read);
         this.ended = ended;
         this.idleSince = clock.nanos();
         this.last = new Write(channel.newSucceededFuture(), false);
@@ -86,6 +92,28 @@ final class Connection extends ByteToMessageDecoder implements Link {
                         .scheduleWithFixedDelay(
                                 this::keepAlive, period, period, TimeUnit.NANOSECONDS);
         var _ = channel.closeFuture().addListener(_ -> timer.cancel(false));
+    }
+
+    private void read(boolean hasRoom) {
+        channel.config().setAutoRead(hasRoom);
+        probeWhileFull();
+    }
+
+    /** While nothing is read, only a failed write shows that the client has gone. */
+    private void probeWhileFull() {
+        if (!channel.config().isAutoRead()
+                && channel.isActive()
+                && isProbing.compareAndSet(false, true)) {
+            Runnable probe =
+                    () -> {
+                        isProbing.set(false);
+                        if (!channel.config().isAutoRead()) {
+                            keepAlive();
+                        }
+                        probeWhileFull();
+                    };
+            var _ = channel.eventLoop().schedule(probe, PROBE.toNanos(), TimeUnit.NANOSECONDS);
+        }
     }
 
     /**

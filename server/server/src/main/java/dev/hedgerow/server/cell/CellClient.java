@@ -5,6 +5,7 @@ import dev.hedgerow.cells.CellNetwork;
 import dev.hedgerow.cells.Topology;
 import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.route.Problems;
+import dev.hedgerow.core.route.RunningRequest;
 import dev.hedgerow.http.Quota;
 import dev.hedgerow.http.Reservation;
 import dev.hedgerow.kernel.Clock;
@@ -141,6 +142,8 @@ public final class CellClient implements CellNetwork, AutoCloseable {
         private final Deadline overdue = clock.deadline(CONNECT);
         private volatile @Nullable CompletableFuture<HttpResponse<InputStream>> response;
 
+        private volatile boolean isAbandoned;
+
         private Exchange(Topology.Peer peer, Cell.Member member, Runnable release) {
             this.peer = peer;
             this.member = member;
@@ -156,6 +159,9 @@ public final class CellClient implements CellNetwork, AutoCloseable {
                                     request.header(TICKET, peer.ticket()).build(),
                                     HttpResponse.BodyHandlers.ofInputStream());
             response = pending;
+            if (isAbandoned) {
+                close();
+            }
             try {
                 ResourceAccount.current().pause();
                 return pending.get();
@@ -169,6 +175,12 @@ public final class CellClient implements CellNetwork, AutoCloseable {
                         "The request to the cell %s was interrupted, so it may or may not have taken effect"
                                 .formatted(peer.name()));
             }
+        }
+
+        /** The client of the forwarded request has gone. */
+        void abandon() {
+            isAbandoned = true;
+            close();
         }
 
         @Override
@@ -193,6 +205,12 @@ public final class CellClient implements CellNetwork, AutoCloseable {
      * UNAVAILABLE if the request was not sent or can be repeated, and otherwise OUTCOME_UNKNOWN.
      */
     HedgerowException failed(Cell.Member member, Throwable cause, boolean canRepeat) {
+        if (RunningRequest.current().isAbandoned()) {
+            // The member is not at fault, and nobody waits for another attempt.
+            return HedgerowException.of(
+                    Failure.CANCELLED,
+                    "The client has closed its connection, so the forwarded request may or may not have taken effect");
+        }
         suspects.put(member.url(), clock.deadline(SUSPICION));
         boolean isUnsent =
                 cause instanceof ConnectException

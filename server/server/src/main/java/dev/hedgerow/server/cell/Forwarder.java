@@ -8,6 +8,7 @@ import dev.hedgerow.cells.Topology;
 import dev.hedgerow.core.route.Call;
 import dev.hedgerow.core.route.Problems;
 import dev.hedgerow.core.route.Reply;
+import dev.hedgerow.core.route.RunningRequest;
 import dev.hedgerow.http.HttpCall;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -187,6 +188,8 @@ final class Forwarder {
                         member,
                         visit.principal(),
                         visit.endpoint().equals(OperationEndpoints.WATCH_ALL));
+        // The other server then sees what it would see of a client of its own.
+        RunningRequest.current().whenAbandoned(exchange::abandon);
         boolean isRelayed = false;
         try {
             HttpResponse<InputStream> response = exchange.send(request, false);

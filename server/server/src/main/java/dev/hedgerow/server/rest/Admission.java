@@ -9,9 +9,13 @@ import dev.hedgerow.api.TransactionEndpoints;
 import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.route.LineSink;
 import dev.hedgerow.core.route.Reply;
+import dev.hedgerow.core.route.Route;
+import dev.hedgerow.core.route.RunningRequest;
 import dev.hedgerow.database.host.Engine;
 import dev.hedgerow.http.HttpCall;
+import dev.hedgerow.kernel.JsonSize;
 import dev.hedgerow.kernel.ResourceAccount;
+import dev.hedgerow.kernel.StoppableAccount;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -62,38 +66,91 @@ final class Admission {
                 : parser.get();
     }
 
-    Reply serve(Supplier<Reply> handler) {
-        Reply reply = engine.queries().serve(account, handler);
+    /**
+     * The {@link HeapWatchdog} can end any request before its turn, and one that only reads at each
+     * checkpoint. It cancels the statements, loads and merges of others through the engine.
+     */
+    Reply serve(Route route, HeapWatchdog watchdog, Supplier<Reply> handler) {
+        RunningRequest request = RunningRequest.current();
+        Runnable check =
+                route.endpoint().effect() == Endpoint.Effect.READ
+                        ? () -> watchdog.checkpoint(request)
+                        : () -> {};
+        Reply reply =
+                engine.queries()
+                        .serve(
+                                account,
+                                () -> {
+                                    watchdog.checkpoint(request);
+                                    return stoppable(check, handler);
+                                });
+        assert !(reply instanceof Reply.Lines || reply instanceof Reply.Archive)
+                        || !route.cost().equals(Route.Cost.SMALL)
+                : route.endpoint() + " streams rows, and must declare its cost";
         return switch (reply) {
             case Reply.Lines(var writer, var headers) ->
                     new Reply.Lines(
-                            sink -> stream(turns -> writer.write(new SlicedLines(sink, turns))),
+                            sink ->
+                                    stream(
+                                            check,
+                                            turns ->
+                                                    writer.write(
+                                                            new SlicedLines(
+                                                                    sink, turns, route.cost()))),
                             headers);
             case Reply.Archive(var files, var headers) ->
                     new Reply.Archive(
                             sink ->
-                                    stream(turns ->
-                                            files.accept(
-                                                    sink.andThen((_, _) -> turns.checkpoint()))),
+                                    stream(
+                                            check,
+                                            turns ->
+                                                    files.accept(
+                                                            sink.andThen(
+                                                                    (_, _) -> turns.checkpoint()))),
                             headers);
             case Reply.Events(var writer, var headers) ->
-                    new Reply.Events(sink -> stream(_ -> writer.tell(sink)), headers);
+                    new Reply.Events(sink -> stream(check, _ -> writer.tell(sink)), headers);
             case Reply.Json _, Reply.Bytes _, Reply.Committed _, Reply.Relay _ -> reply;
         };
     }
 
-    /** It is never rejected, because the writer has to close what its handler has opened. */
-    private void stream(Consumer<ResourceAccount> writer) {
-        var _ =
-                engine.charged(
-                        account,
-                        () -> {
-                            writer.accept(ResourceAccount.current());
-                            return true;
-                        });
+    private static <T> T stoppable(Runnable check, Supplier<T> work) {
+        return new StoppableAccount(ResourceAccount.current(), check).bind(work);
     }
 
-    private record SlicedLines(LineSink sink, ResourceAccount turns) implements LineSink {
+    /**
+     * It does not wait for admission, because the writer of a statement has to close what its
+     * handler has opened. A read opens nothing before its writer runs.
+     */
+    private void stream(Runnable check, Consumer<ResourceAccount> writer) {
+        Supplier<Boolean> writing =
+                () -> {
+                    check.run();
+                    writer.accept(ResourceAccount.current());
+                    return true;
+                };
+        var _ = engine.charged(account, () -> stoppable(check, writing));
+    }
+
+    /** Takes turns between lines, and pays for the largest one until the stream ends. */
+    private static final class SlicedLines implements LineSink {
+        /** The base cost covers shorter lines. */
+        private static final int SHORT_BYTES = 16 << 10;
+
+        /** The stored row, its strings, the growing buffer of its line, and the line. */
+        private static final int COPIES = 5;
+
+        private final LineSink sink;
+        private final ResourceAccount turns;
+        private final Route.Cost cost;
+        private long paid;
+
+        SlicedLines(LineSink sink, ResourceAccount turns, Route.Cost cost) {
+            this.sink = sink;
+            this.turns = turns;
+            this.cost = cost;
+        }
+
         @Override
         public void line(Object value) {
             turns.checkpoint();
@@ -102,6 +159,13 @@ final class Admission {
 
         @Override
         public void raw(byte[] json) {
+            if (cost.paysForLines() && json.length > SHORT_BYTES) {
+                long bytes = (long) COPIES * json.length + JsonSize.memory(JsonSize.values(json));
+                if (bytes > paid) {
+                    turns.reserve(bytes - paid);
+                    paid = bytes;
+                }
+            }
             turns.checkpoint();
             sink.raw(json);
         }

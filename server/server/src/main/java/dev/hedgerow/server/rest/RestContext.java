@@ -58,11 +58,14 @@ public final class RestContext {
     private final BrowserSessions sessions;
     private final Quota tenants;
     private final Quota tokens;
+    private final HeapWatchdog watchdog;
 
     /**
      * @param bodyMemory for the bodies of all requests
      */
-    public RestContext(Environment environment, Quotas quotas, long bodyMemory) {
+    public RestContext(
+            Environment environment, Quotas quotas, long bodyMemory, HeapWatchdog watchdog) {
+        this.watchdog = watchdog;
         this.sessions = new BrowserSessions(environment, this::core);
         this.tenants = quota("the tenant", quotas.tenant(), bodyMemory);
         this.tokens = quota("the token", quotas.token(), bodyMemory);
@@ -161,6 +164,7 @@ public final class RestContext {
                                     ? right.action()
                                     : "call " + endpoint);
             principal = Optional.of(caller);
+            call.reserve(route.cost().bytes());
         }
         Optional<Reply> forwarded = principal.flatMap(elsewhere);
         if (forwarded.isPresent()) {
@@ -173,7 +177,7 @@ public final class RestContext {
         Supplier<Reply> admitted =
                 admission.isEmpty() || Admission.exempts(endpoint)
                         ? handler
-                        : () -> admission.get().serve(handler);
+                        : () -> admission.get().serve(route, watchdog, handler);
         return endpoint.path().contains("{graph}") ? metered(admitted) : admitted.get();
     }
 
@@ -260,11 +264,16 @@ public final class RestContext {
 
     /** Counts a request on another port for the quotas of its token and its tenant. */
     public void charge(Reservation reservation, Principal principal) {
+        watchdog.admit();
         reservation.join(tokens, principal.account());
         reservation.join(tenants, principal.tenant());
     }
 
     private void charge(HttpCall call, Principal principal) {
+        if (call.peer().isPresent()) {
+            // Not for the calls of a tool, whose request is admitted and may hold memory.
+            watchdog.admit();
+        }
         call.chargeTo(tokens, principal.account());
         call.chargeTo(tenants, principal.tenant());
     }
@@ -286,6 +295,7 @@ public final class RestContext {
                             : "An agent cannot use a person's session: run 'hedgerow mcp --as NAME', or give it a token from 'hedgerow token create'");
         }
         charge(call, principal);
+        call.reserve(Route.Cost.STATEMENT.bytes());
         return principal;
     }
 

@@ -8,6 +8,7 @@ import dev.hedgerow.access.AccessControl;
 import dev.hedgerow.bolt.BoltLimits;
 import dev.hedgerow.cluster.ClusterSetup;
 import dev.hedgerow.core.access.Quotas;
+import dev.hedgerow.core.route.Route;
 import dev.hedgerow.embeddings.ModelSettings;
 import dev.hedgerow.http.HttpRoute;
 import dev.hedgerow.http.Limits;
@@ -46,6 +47,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import jdk.management.VirtualThreadSchedulerMXBean;
@@ -134,7 +136,15 @@ public final class LiveServer implements AutoCloseable {
     private static final Mode IN_CLUSTER = new Mode(ClusterOptions.ALONE, true, Optional.empty());
 
     /** The parameters of a server that have no flag. */
-    private record Tuning(int bulkRows, long transactionBytes, int passwordIterations) {
+    private record Tuning(
+            int bulkRows,
+            long transactionBytes,
+            int passwordIterations,
+            UnaryOperator<Route> routes) {
+        Tuning(int bulkRows, long transactionBytes, int passwordIterations) {
+            this(bulkRows, transactionBytes, passwordIterations, route -> route);
+        }
+
         /** As in production, except for passwords: a real hash takes seconds without C2. */
         static final Tuning DEFAULT = new Tuning(BULK_ROWS, TRANSACTION_BYTES, 1);
     }
@@ -224,6 +234,12 @@ public final class LiveServer implements AutoCloseable {
         return alone(folder, flags, new Tuning(BULK_ROWS, TRANSACTION_BYTES, PASSWORD_ITERATIONS));
     }
 
+    /** A server whose routes have other declarations. */
+    public static LiveServer withRoutes(Path folder, UnaryOperator<Route> routes)
+            throws IOException {
+        return alone(folder, List.of(), new Tuning(BULK_ROWS, TRANSACTION_BYTES, 1, routes));
+    }
+
     private static LiveServer alone(Path folder, List<String> flags, Tuning tuning)
             throws IOException {
         return new LiveServer(
@@ -285,7 +301,7 @@ public final class LiveServer implements AutoCloseable {
         environment = server.environment();
         try {
             server.start(_ -> {});
-            server.serve();
+            server.serve(server.runtime().routes().stream().map(mode.tuning().routes()).toList());
         } catch (RuntimeException | Error e) {
             server.close();
             throw e;

@@ -10,11 +10,13 @@ import dev.hedgerow.core.access.Quotas;
 import dev.hedgerow.core.operation.Actions;
 import dev.hedgerow.core.route.Route;
 import dev.hedgerow.harness.SystemTier;
+import dev.hedgerow.kernel.Heap;
 import dev.hedgerow.operations.Origin;
 import dev.hedgerow.server.live.ForgedProvider;
 import dev.hedgerow.server.live.LiveServer;
 import dev.hedgerow.server.live.LiveServer.Answer;
 import dev.hedgerow.server.live.Requests;
+import dev.hedgerow.server.rest.HeapWatchdog;
 import dev.hedgerow.server.rest.RestContext;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -347,7 +349,12 @@ final class AuditTest {
                                     throw new AssertionError();
                                 })
                         .needs(Privilege.WRITE, "tag");
-        var rest = new RestContext(server.environment(), Quotas.DEFAULT, 1 << 20);
+        var rest =
+                new RestContext(
+                        server.environment(),
+                        Quotas.DEFAULT,
+                        1 << 20,
+                        new HeapWatchdog(Heap.system(), server.environment()));
         assertThatThrownBy(() -> rest.open(server.runtime().core(), List.of(silent)))
                 .hasMessageContaining("audit log")
                 .hasMessageContaining("/tags");

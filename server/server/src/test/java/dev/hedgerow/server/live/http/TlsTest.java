@@ -7,6 +7,7 @@ import dev.hedgerow.client.Address;
 import dev.hedgerow.client.ClientException;
 import dev.hedgerow.client.HedgerowClient;
 import dev.hedgerow.client.TrustedCertificates;
+import dev.hedgerow.harness.Eventually;
 import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.server.dynamodb.DynamoDbEndpoint;
 import dev.hedgerow.server.live.LiveServer;
@@ -20,6 +21,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
@@ -110,6 +112,25 @@ final class TlsTest {
             assertThatThrownBy(() -> client(url, authority(), NONE).graphs().all())
                     .hasMessageContaining("does not use TLS");
         }
+    }
+
+    @Test
+    void statementOfAClientThatHasGoneIsCancelled() throws Exception {
+        var graphs = client(server.url(""), authority(), NONE).graphs();
+        var _ = graphs.create("g");
+        var running = server.runtime().core().engine().queries().running();
+        String body =
+                "{\"cypher\": \"UNWIND range(1, 900000) AS a UNWIND range(1, 900000) AS b RETURN sum(a * b % 7)\", \"timeoutMs\": 300000}";
+        try (var socket = trusting().getSocketFactory().createSocket("127.0.0.1", server.port())) {
+            socket.getOutputStream()
+                    .write(
+                            "POST /v1/graphs/g/query HTTP/1.1\r\nHost: 127.0.0.1\r\nAuthorization: Bearer %s\r\nContent-Length: %d\r\n\r\n%s"
+                                    .formatted(server.token(), body.length(), body)
+                                    .getBytes(StandardCharsets.UTF_8));
+            Eventually.holds(() -> assertThat(running.list("default")).hasSize(1));
+        }
+        Eventually.holds(() -> assertThat(running.list("default")).isEmpty());
+        graphs.delete("g");
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.hedgerow.server.live.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.harness.LongTier;
+import dev.hedgerow.http.Limits;
 import dev.hedgerow.server.live.LiveServer;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -73,7 +74,10 @@ class UnreadResponsesTest {
     @Test
     @LongTier
     void otherClientsAreAnswered() throws IOException {
-        try (var server = new LiveServer(folder)) {
+        // With this memory, one token may run all the exports.
+        var bodies = new Limits.Bodies(16L << 20, 64L << 30, 64, 2_000_000, 256L << 20);
+        var limits = new Limits(bodies, 16 << 10, 4096, 1024, Limits.Timeouts.DEFAULT);
+        try (var server = new LiveServer(folder, limits)) {
             fill(server);
             String watcher = server.post("/v1/tokens", Map.of("name", "a")).text("token");
             var exporter = server.post("/v1/tokens", Map.of("name", "b"));

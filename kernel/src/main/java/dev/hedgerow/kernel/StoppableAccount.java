@@ -1,6 +1,5 @@
-package dev.hedgerow.query.embedding;
+package dev.hedgerow.kernel;
 
-import dev.hedgerow.kernel.ResourceAccount;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +21,11 @@ public record StoppableAccount(ResourceAccount account, Runnable check) implemen
     }
 
     @Override
+    public String advice(long needed, long limit) {
+        return account.advice(needed, limit);
+    }
+
+    @Override
     public void pause() {
         account.pause();
     }
@@ -30,6 +34,8 @@ public record StoppableAccount(ResourceAccount account, Runnable check) implemen
     public void checkpoint() {
         check.run();
         account.checkpoint();
+        // The wait for a turn can have been long.
+        check.run();
     }
 
     @Override

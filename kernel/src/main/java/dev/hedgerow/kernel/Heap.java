@@ -1,0 +1,26 @@
+package dev.hedgerow.kernel;
+
+import dev.hedgerow.kernel.system.SystemHeap;
+import java.time.Duration;
+
+/**
+ * The heap as its garbage collector sees it, where {@link HeapBudget} has estimates. One thread
+ * uses it.
+ */
+public interface Heap {
+    static Heap system() {
+        return new SystemHeap();
+    }
+
+    /** Waits for the end of the next collection, or for so long. */
+    void awaitCollection(Duration max);
+
+    /**
+     * Whether objects take more than this share of the space for long-lived ones. Garbage counts
+     * until it is collected.
+     */
+    boolean exceeds(int percent);
+
+    /** Collects all garbage, which stops all threads. */
+    void collect();
+}
