@@ -499,8 +499,12 @@ def test_restored_directory_can_be_opened(tmp_path: Path) -> None:
     backup = [str(DISTRIBUTION / "bin/hedgerow"), "backup"]
     with hedgerow.open(tmp_path / "data") as db:
         db.create_graph("shop")
+        db.create_token("leaked", "read")
         subprocess.run([*backup, "create", tmp_path / "copy", "--open", db.directory], check=True)
     subprocess.run([*backup, "restore", tmp_path / "copy", "--data", tmp_path / "new"], check=True)
 
     with hedgerow.open(tmp_path / "new") as db:
         assert [graph.name for graph in db.graphs()] == ["shop"]
+        answer = db.resume_credentials(leave_out="leaked")
+        assert [each.name for each in answer.resumed] == ["admin"]
+        assert [each.name for each in answer.suspended] == ["leaked"]

@@ -866,6 +866,15 @@ export interface CreateUser {
     password: string;
 }
 
+/** A token, a user or an access key, without its secret. */
+export interface Credential {
+    kind: "token" | "user" | "key";
+    id: string;
+    name: string;
+    tenant: string;
+    createdAt: string;
+}
+
 /** An attempt to sign in with a password. */
 export interface Credentials {
     /** The user, as `NAME`, or `TENANT/NAME` */
@@ -2680,6 +2689,22 @@ export interface RestoreReport {
     replaced?: string;
     /** What the restore did not carry over */
     omitted: RestoreOmission[];
+}
+
+/** A request to resume suspended credentials. */
+export interface ResumeCredentials {
+    /** The ids or names of those that stay suspended. Each must match at least one. */
+    except?: string[];
+    /** Only list them */
+    dryRun?: boolean;
+}
+
+/** The credentials that were suspended. */
+export interface ResumedCredentials {
+    /** Those that are valid again, or would be after a dry run */
+    resumed: Credential[];
+    /** Those that were left out */
+    suspended: Credential[];
 }
 
 /** The new retention of a graph. */

@@ -51,6 +51,7 @@ from .models import Recalled
 from .models import Release
 from .models import Resolution
 from .models import RestoreReport
+from .models import ResumedCredentials
 from .models import Review
 from .models import ReviewEvent
 from .models import Schema
@@ -218,8 +219,16 @@ class Client:
             valid: How long it is valid. Default: until it is revoked. Required for users.
             ownerless: After a login, creates one that does not depend on the user.
             idempotency_key: The idempotency key."""
-    async def revoke_token(self, token: Token | str, *, idempotency_key: str | None=None) -> None:
-        """Revokes a token, given it or its id. The next request with it is rejected."""
+    async def revoke_token(self, token: Token | str, *, force: bool=False, idempotency_key: str | None=None) -> None:
+        """Revokes a token, given it or its id. The next request with it is rejected.
+
+        The last credential that administers the tenant needs ``force``."""
+    async def resume_credentials(self, *, leave_out: str | Sequence[str]=(), dry_run: bool=False) -> ResumedCredentials:
+        """Lists and resumes the tokens, users and access keys that a restore has suspended.
+
+        Args:
+            leave_out: The ids or names of those that stay suspended.
+            dry_run: Only lists them."""
     async def operations(self, graph: str | None=None, state: Literal['in-flight', 'ended'] | None=None, *, table: str | None=None, instance: str | None=None, volume: str | None=None, all_tenants: bool=False, limit: int=100) -> builtins.list[Operation]:
         """The newest operations, newest first: all, or those on one graph or other object.
 

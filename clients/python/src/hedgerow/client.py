@@ -38,6 +38,7 @@ from .models import (
     GraphPlan,
     Import,
     RestoreReport,
+    ResumedCredentials,
     Token,
     Usage,
 )
@@ -394,10 +395,30 @@ class Client:
         call = Call("POST", path("tokens"), body=body, key=idempotency_key or new_key())
         return build(Token, self._transport.json(call))
 
-    def revoke_token(self, token: Token | str, *, idempotency_key: str | None = None) -> None:
-        """Revokes a token, given it or its id. The next request with it is rejected."""
+    def revoke_token(
+        self, token: Token | str, *, force: bool = False, idempotency_key: str | None = None
+    ) -> None:
+        """Revokes a token, given it or its id. The next request with it is rejected.
+
+        The last credential that administers the tenant needs ``force``.
+        """
         address = path("tokens", token if isinstance(token, str) else token.id)
-        self._transport.json(Call("DELETE", address, key=idempotency_key or new_key()))
+        query = {"force": force or None}
+        self._transport.json(Call("DELETE", address, query, key=idempotency_key or new_key()))
+
+    def resume_credentials(
+        self, *, leave_out: str | Sequence[str] = (), dry_run: bool = False
+    ) -> ResumedCredentials:
+        """Lists and resumes the tokens, users and access keys that a restore has suspended.
+
+        Args:
+            leave_out: The ids or names of those that stay suspended.
+            dry_run: Only lists them.
+        """
+        names = [leave_out] if isinstance(leave_out, str) else list(leave_out)
+        body = {"except": names, "dryRun": dry_run}
+        call = Call("POST", path("credentials", "resume"), body=body, is_idempotent=True)
+        return build(ResumedCredentials, self._transport.json(call))
 
     def operations(
         self,

@@ -643,6 +643,27 @@ class Token:
 
 
 @dataclass(frozen=True, slots=True)
+class Credential:
+    """A token, a user or an access key, without its secret."""
+
+    kind: Literal["token", "user", "key"]
+    id: str
+    name: str
+    tenant: str
+    created_at: datetime
+
+
+@dataclass(frozen=True, slots=True)
+class ResumedCredentials:
+    """The credentials that were suspended."""
+
+    #: Those that are valid again, or would be after a dry run
+    resumed: tuple[Credential, ...]
+    #: Those that were left out
+    suspended: tuple[Credential, ...]
+
+
+@dataclass(frozen=True, slots=True)
 class Fact:
     """A fact with the time and the actor of the commit that wrote its text."""
 

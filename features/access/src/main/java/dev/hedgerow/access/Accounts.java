@@ -7,6 +7,7 @@ import dev.hedgerow.core.access.AccessTokens;
 import dev.hedgerow.core.access.AuditLog;
 import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.access.Sessions;
+import dev.hedgerow.core.access.Suspensions;
 import dev.hedgerow.core.access.Users;
 import dev.hedgerow.core.access.Users.User;
 import dev.hedgerow.core.route.Call;
@@ -208,6 +209,12 @@ final class Accounts {
 
     AccessTokens.Session begin(
             Transaction tx, String tenant, User user, String secret, Purpose purpose) {
+        if (Users.isSuspended(tx, tenant, user.name())) {
+            throw HedgerowException.of(
+                    Failure.UNAUTHENTICATED,
+                    "The user %s %s".formatted(user.name(), Suspensions.ADVICE),
+                    Reason.CREDENTIAL.with(user.issuer().isPresent() ? "jwt" : "password"));
+        }
         boolean isAgent = purpose.agent().isPresent();
         // each change of the row costs all cells a read
         if (!isAgent

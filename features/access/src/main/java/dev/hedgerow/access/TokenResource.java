@@ -375,7 +375,15 @@ final class TokenResource {
                                     && !user.equals(token.owner().map(AccessToken.Owner::id))) {
                                 throw missing(id);
                             }
+                            boolean administers = tokens.administers(tx, token);
                             tokens.remove(tx, token);
+                            if (administers && !request.force()) {
+                                tokens.requireAdministrator(
+                                        tx,
+                                        principal.tenant(),
+                                        "Cannot revoke %s without --force: it is the last credential that administers the tenant"
+                                                .formatted(id));
+                            }
                             authorizer
                                     .audit()
                                     .record(tx, principal, "revoke a token", "", id, token.name());

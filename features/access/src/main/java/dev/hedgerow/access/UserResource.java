@@ -176,6 +176,7 @@ final class UserResource {
                         : found.orElseThrow(() -> missing(command.name()));
         boolean isDisabled =
                 command.isSuspended().orElse(user.isDisabled() && command.verb() != Verb.REPLACE);
+        boolean administered = core.accessTokens().administers(tx, tenant, user.name());
         // Whoever has stolen the password can have created tokens.
         if (isDisabled || command.verb() == Verb.DROP || password.isPresent()) {
             core.accessTokens().endAll(tx, tenant, user.id());
@@ -188,23 +189,34 @@ final class UserResource {
         } else if (isDisabled != user.isDisabled()) {
             Users.put(tx, tenant, user.disabled(isDisabled, accounts.now()));
         }
-        String action =
-                creates
-                        ? "create a user"
-                        : command.verb() == Verb.DROP
-                                ? "delete a user"
-                                : isDisabled == user.isDisabled()
-                                        ? "change a user"
-                                        : isDisabled ? "disable a user" : "enable a user";
+        if (administered && (isDisabled || command.verb() == Verb.DROP)) {
+            core.accessTokens()
+                    .requireAdministrator(
+                            tx,
+                            tenant,
+                            "Cannot disable or delete %s: nobody else administers the tenant"
+                                    .formatted(user.name()));
+        }
         core.audit()
                 .record(
                         tx,
                         principal,
-                        action,
+                        action(command, creates, user, isDisabled),
                         "",
                         user.id(),
                         password.isPresent() ? "a new password" : "");
         return user.id();
+    }
+
+    private static String action(
+            ChangeUser command, boolean creates, User user, boolean isDisabled) {
+        return creates
+                ? "create a user"
+                : command.verb() == Verb.DROP
+                        ? "delete a user"
+                        : isDisabled == user.isDisabled()
+                                ? "change a user"
+                                : isDisabled ? "disable a user" : "enable a user";
     }
 
     private String changeOwn(Principal principal, List<String> passwords) {

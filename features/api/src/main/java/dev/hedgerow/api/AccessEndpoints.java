@@ -41,7 +41,10 @@ public interface AccessEndpoints {
     Endpoint<NoParameters, Token.Self> SHOW_OWN_TOKEN =
             Endpoint.get("/v1/tokens/self", NoParameters.class, Token.Self.class).at(Site.SERVER);
 
-    /** Revokes a token. The next request with it is rejected. */
+    /**
+     * Revokes a token. The next request with it is rejected. If nobody would be left to administer
+     * the tenant, it fails with {@code wrong_state}.
+     */
     Endpoint<OfToken, Token.Revoked> REVOKE_TOKEN =
             Endpoint.delete("/v1/tokens/{token}", OfToken.class, Token.Revoked.class);
 
@@ -49,8 +52,22 @@ public interface AccessEndpoints {
      * Names one token.
      *
      * @param token the id of a token, not its secret
+     * @param force also revoke the last credential that administers the tenant
      */
-    record OfToken(@Constraint(pattern = "^to_[0-9a-z]{26}$") String token) {}
+    record OfToken(@Constraint(pattern = "^to_[0-9a-z]{26}$") String token, boolean force) {
+        public OfToken(String token) {
+            this(token, false);
+        }
+    }
+
+    /**
+     * Lists and resumes the tokens, users and access keys that the restore of a server has
+     * suspended: those of the caller's tenant, and for the operator those of all tenants. It needs
+     * the right to administer all graphs.
+     */
+    Endpoint<Token.Resume, Token.Resumed> RESUME_CREDENTIALS =
+            Endpoint.post("/v1/credentials/resume", Token.Resume.class, Token.Resumed.class)
+                    .withoutKey();
 
     /**
      * Creates the code of a sign-in link, {@code URL/#code=CODE}. It begins one session with the

@@ -47,6 +47,34 @@ public record Token(
     public record Revoked(String id, String name, Optional<List<String>> unconfirmed) {}
 
     /**
+     * A request to resume suspended credentials.
+     *
+     * @param except the ids or names of those that stay suspended. Each must match at least one.
+     * @param dryRun only list them
+     */
+    @SchemaName("ResumeCredentials")
+    public record Resume(
+            @Constraint(max = 10_000) Optional<List<String>> except, Optional<Boolean> dryRun) {}
+
+    /**
+     * The credentials that were suspended.
+     *
+     * @param resumed those that are valid again, or would be after a dry run
+     * @param suspended those that were left out
+     */
+    @SchemaName("ResumedCredentials")
+    public record Resumed(List<Credential> resumed, List<Credential> suspended) {}
+
+    /** A token, a user or an access key, without its secret. */
+    @SchemaName("Credential")
+    public record Credential(
+            @Constraint(oneOf = {"token", "user", "key"}) String kind,
+            String id,
+            String name,
+            String tenant,
+            Instant createdAt) {}
+
+    /**
      * A namespace of graphs and tokens.
      *
      * @param token the secret of a new administrator. Only the first response to the request

@@ -17,6 +17,8 @@
  * 'policy-rules' / tenant                 {digest, rules as JSON}
  * 'once' / tenant                         location of idempotency keys; results are (SHA-256 of the action, result)
  * </pre>
+ *
+ * <p>After a restore, the rows of tokens, keys and users have the flag {@code !suspended}.
  */
 @NullMarked
 package dev.hedgerow.core;

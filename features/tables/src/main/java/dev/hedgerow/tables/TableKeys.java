@@ -1,5 +1,6 @@
 package dev.hedgerow.tables;
 
+import dev.hedgerow.core.access.Suspensions;
 import dev.hedgerow.dynamodb.ApiAction;
 import dev.hedgerow.dynamodb.Permission;
 import dev.hedgerow.kernel.CommitTimestamp;
@@ -264,6 +265,14 @@ public final class TableKeys {
 
     /** Clients get DynamoDB's error for an invalid key, so the log explains the reason. */
     private static boolean isSupported(Reader.Entry entry) {
+        if (Suspensions.isSuspended(entry.fields())) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "The access key {0} {1}",
+                    entry.key().tuple().string(1),
+                    Suspensions.ADVICE);
+            return false;
+        }
         Optional<String> restriction = entry.fields().unknownRestriction();
         restriction.ifPresent(name ->
                 LOG.log(

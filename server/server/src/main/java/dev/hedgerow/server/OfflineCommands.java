@@ -12,6 +12,7 @@ import dev.hedgerow.server.runtime.ClusterStart;
 import dev.hedgerow.server.runtime.ConfigurationPage;
 import dev.hedgerow.server.runtime.ConfigurationReader;
 import dev.hedgerow.server.runtime.RestoredDataFolder;
+import dev.hedgerow.server.runtime.RestoredDataFolder.Credentials;
 import dev.hedgerow.server.runtime.ServerFiles;
 import dev.hedgerow.server.runtime.ServerOption;
 import dev.hedgerow.store.Backups;
@@ -25,12 +26,13 @@ import java.util.stream.Stream;
 /** The commands that work on directories instead of a running server. Each returns its output. */
 final class OfflineCommands {
 
+    private static final String KEEP = "--keep-tokens";
     private static final String REVOKE = "--revoke-tokens";
 
     private OfflineCommands() {}
 
-    /** The arguments {@code SOURCE --data DIR [--revoke-tokens]}, in any order. */
-    private record Restore(Path source, Path data, boolean revokesTokens) {
+    /** The arguments {@code SOURCE --data DIR [--keep-tokens | --revoke-tokens]}, in any order. */
+    private record Restore(Path source, Path data, Credentials credentials) {
 
         static Restore parse(List<String> words, String usage) {
             var rest = new ArrayList<String>();
@@ -39,17 +41,22 @@ final class OfflineCommands {
                             word.startsWith("--data=")
                                     ? List.of(word.split("=", 2))
                                     : List.of(word)));
-            boolean revokes = rest.remove(REVOKE);
+            // With both flags, one is left over.
+            Credentials credentials =
+                    rest.remove(REVOKE)
+                            ? Credentials.REVOKE
+                            : rest.remove(KEEP) ? Credentials.KEEP : Credentials.SUSPEND;
             int flag = rest.indexOf("--data");
             if (rest.size() != 3 || flag < 0 || flag == 2) {
                 throw HedgerowException.of(
                         Failure.INVALID_REQUEST,
-                        "Expected 'hedgerow %s --data DIR [%s]'".formatted(usage, REVOKE));
+                        "Expected 'hedgerow %s --data DIR [%s | %s]'"
+                                .formatted(usage, KEEP, REVOKE));
             }
             return new Restore(
                     LocalPaths.requireLocal(Path.of(rest.get(flag == 0 ? 2 : 0))),
                     Path.of(rest.get(flag + 1)),
-                    revokes);
+                    credentials);
         }
 
         String nextSteps() {
@@ -58,15 +65,18 @@ final class OfflineCommands {
 Start it with: hedgerow up --data %s
 Or give that directory to --open or hedgerow.open.
 The server writes a new administrator's token at its first start. %s
-Only in a fleet: add --restore-as copy, or --restore-as cell, which keeps the fleet's tokens instead.\
+Only in a fleet: add --restore-as copy, or --restore-as cell. Only the control cell has tokens.\
 """
                     .formatted(
                             data,
-                            revokesTokens
-                                    ? "All earlier tokens and access keys are revoked then."
-                                    : "Earlier tokens and access keys stay valid,\nincluding those that were revoked later; "
-                                            + REVOKE
-                                            + " revokes all of them.");
+                            switch (credentials) {
+                                case SUSPEND ->
+                                        "Earlier tokens, users and access keys are suspended,\nbecause some may have been revoked since. List them with: hedgerow auth resume --dry-run";
+                                case KEEP ->
+                                        "Earlier tokens, users and access keys stay valid,\nincluding those that were revoked since.";
+                                case REVOKE ->
+                                        "All earlier tokens and access keys are revoked then.";
+                            });
         }
     }
 
@@ -83,7 +93,7 @@ Only in a fleet: add --restore-as copy, or --restore-as cell, which keeps the fl
                 RestoredDataFolder.recover(
                         restore.source(),
                         restore.data(),
-                        restore.revokesTokens(),
+                        restore.credentials(),
                         Environment.system());
         return
 """
@@ -135,8 +145,7 @@ To make it the first member of a new cluster: hedgerow cluster init --data %s
         }
         Restore restore = Restore.parse(words.subList(1, words.size()), "backup restore BACKUP");
         Backup backup =
-                RestoredDataFolder.restore(
-                        restore.source(), restore.data(), restore.revokesTokens());
+                RestoredDataFolder.restore(restore.source(), restore.data(), restore.credentials());
         return "Restored %,d bytes up to %s into %s%nNot carried over: later commits, erasures, tokens, revocations and other changes, and the server's settings.%n%s%s%s"
                 .formatted(
                         backup.bytes(),

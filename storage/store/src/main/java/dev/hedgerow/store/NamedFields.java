@@ -191,7 +191,9 @@ public final class NamedFields {
         return IntStream.range(0, rows.size()).mapToObj(rows::tuple).map(NamedFields::of);
     }
 
-    /** Returns the name of the first marked restriction. This release implements none of them. */
+    /**
+     * Returns the name of the first marked restriction. Callers check those that they know first.
+     */
     public Optional<String> unknownRestriction() {
         for (int i = 0; i < pairs.size(); i += 2) {
             if (pairs.string(i).startsWith(RESTRICTION) && !pairs.isNull(i + 1)) {

@@ -16,6 +16,7 @@ import dev.hedgerow.cli.session.ForwardedCredential;
 import dev.hedgerow.cli.session.SavedLogin;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.session.UsageErrors;
+import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.TextFormat;
 import dev.hedgerow.client.Address;
 import dev.hedgerow.client.HedgerowClient;
@@ -27,14 +28,16 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The commands {@code login}, {@code logout} and {@code forward}. */
+/** The commands {@code login}, {@code logout}, {@code forward} and {@code resume}. */
 @Command(name = "auth")
 public final class LoginCommands {
     private static final Duration SLOWER = Duration.ofSeconds(5);
@@ -88,6 +91,33 @@ public final class LoginCommands {
         login.begin(session, self);
         return session.answer(
                 self, _ -> session.print("Signed in to %s as %s".formatted(url, self.name())));
+    }
+
+    @Command(name = "resume")
+    int resume(
+            @Option(names = "--except", paramLabel = "ID|NAME") @Nullable List<String> except,
+            @Option(names = "--dry-run") boolean isDryRun) {
+        var request = new Token.Resume(Optional.ofNullable(except), Optional.of(isDryRun));
+        return session.answer(
+                session.server().call(AccessEndpoints.RESUME_CREDENTIALS, request),
+                answer -> {
+                    Table table = Table.of("KIND", "ID", "NAME", "TENANT", "CREATED", "STATE");
+                    add(table, answer.resumed(), isDryRun ? "would be resumed" : "resumed");
+                    add(table, answer.suspended(), "stays suspended");
+                    session.table(table, "Nothing is suspended.");
+                });
+    }
+
+    private static void add(Table table, List<Token.Credential> credentials, String state) {
+        for (Token.Credential each : credentials) {
+            table.row(
+                    each.kind(),
+                    each.id(),
+                    each.name(),
+                    each.tenant(),
+                    TextFormat.moment(Optional.of(each.createdAt())),
+                    state);
+        }
     }
 
     /** The device flow of RFC 8628. */

@@ -79,6 +79,7 @@ public final class BackupCommands {
     int restore(
             @Parameters(arity = "0..1", paramLabel = "BACKUP") Optional<String> backup,
             @Option(names = "--revoke-tokens") boolean revokesTokens,
+            @Option(names = "--keep-tokens") boolean keepsTokens,
             @Mixin GraphRestore options) {
         if (options.graph.isEmpty()) {
             if (options.at.isPresent()
@@ -89,9 +90,10 @@ public final class BackupCommands {
             }
             return LauncherCommands.needsLauncher("backup restore");
         }
-        if (revokesTokens) {
+        if (revokesTokens || keepsTokens) {
             throw UsageErrors.of(
-                    "Cannot use --revoke-tokens with a graph backup, which contains no tokens");
+                    "Cannot use %s with a graph backup, which contains no tokens"
+                            .formatted(revokesTokens ? "--revoke-tokens" : "--keep-tokens"));
         }
         if (options.allowsErased && !options.inPlace) {
             throw UsageErrors.of("--allow-erased requires --in-place");

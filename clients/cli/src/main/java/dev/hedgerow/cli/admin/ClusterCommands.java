@@ -95,9 +95,13 @@ public final class ClusterCommands implements PlainCommand.Group {
     @Command(name = "recover")
     int recover(
             @Parameters(paramLabel = "MEMBER_DIR") Path member,
-            @Option(names = "--revoke-tokens") boolean revokesTokens) {
+            @Option(names = "--revoke-tokens") boolean revokesTokens,
+            @Option(names = "--keep-tokens") boolean keepsTokens) {
         return LauncherCommands.needsLauncher(
-                "cluster recover " + member + (revokesTokens ? " --revoke-tokens" : ""));
+                "cluster recover "
+                        + member
+                        + (revokesTokens ? " --revoke-tokens" : "")
+                        + (keepsTokens ? " --keep-tokens" : ""));
     }
 
     @Command(name = "retention")

@@ -200,6 +200,10 @@ public record AccessToken(
     /** Decodes a token to act on its behalf. Throws UNAUTHENTICATED for an unknown restriction. */
     static AccessToken decodeForUse(Tuple stored) {
         AccessToken token = decode(stored);
+        if (Suspensions.isSuspended(NamedFields.of(stored))) {
+            throw AccessTokens.unauthenticated(
+                    "The access token %s %s".formatted(token.id(), Suspensions.ADVICE));
+        }
         NamedFields.of(stored)
                 .unknownRestriction()
                 .ifPresent(name -> {

@@ -127,23 +127,23 @@ public final class AccessTokens {
         return secret;
     }
 
-    /**
-     * Accepts a token from the token file as the administrator's, if the store does not have it.
-     */
+    /** Accepts a token from the token file as the administrator's, if the store has no other. */
     public void admit(String secret) {
         var token =
                 AccessToken.administrator(
                         newId(), TENANT, "the server", environment.clock().instant());
         store.transact(tx -> {
+            tx.get(key(secret)).ifPresent(row -> remove(tx, AccessToken.decode(row.tuple())));
             put(tx, secret, token);
             return secret;
         });
     }
 
-    /** Whether there is any valid token. */
+    /** Whether there is any token that is not suspended. */
     public boolean exist() {
         try (var snapshot = store.snapshot()) {
-            return !snapshot.scan(all(), 1, Reader.Direction.ASCENDING).isEmpty();
+            return StreamSupport.stream(snapshot.stream(all()).spliterator(), false)
+                    .anyMatch(row -> !Suspensions.isSuspended(row.fields()));
         }
     }
 
@@ -201,7 +201,8 @@ public final class AccessTokens {
                                                     "The session of this JWT has ended; sign in again")
                                             : unauthenticated(
                                                     "Unknown access token. Sign in again or ask for a token."
-                                                            + " Administrators can send the content of the file 'token' in the server's data directory"));
+                                                            + " Administrators can send the content of the file 'token' in the server's data directory."
+                                                            + " If that token is revoked or lost, delete the file and restart the server, which writes a new one"));
             if (hasExpired(token)) {
                 throw expired(
                         "The access token %s expired at %s; ask for another one"
@@ -303,20 +304,68 @@ public final class AccessTokens {
     private Optional<List<Grant>> grantsOf(
             Function<Key, Optional<Tuple>> read, String tenant, String name) {
         return read.apply(Users.key(tenant, name))
-                .map(Users::decode)
-                .map(user ->
-                        user.isDisabled()
-                                ? List.of()
-                                : policies.grants(
-                                        read,
-                                        tenant,
-                                        name,
-                                        user.groupsAt(environment.clock().instant())));
+                .map(row -> {
+                    Users.User user = Users.decode(row);
+                    return user.isDisabled() || Suspensions.isSuspended(NamedFields.of(row))
+                            ? List.of()
+                            : policies.grants(
+                                    read,
+                                    tenant,
+                                    name,
+                                    user.groupsAt(environment.clock().instant()));
+                });
     }
 
     /** A user with the grants of now, to ask what that user may do; empty if there is none. */
     public Optional<Principal> standIn(String tenant, String user) {
-        return grantsOf(rows::get, tenant, user)
+        return standIn(rows::get, tenant, user);
+    }
+
+    /** Whether the user can sign in, and administers all graphs of the tenant. */
+    public boolean administers(Reader now, String tenant, String user) {
+        return standIn(reading(now), tenant, user)
+                .filter(each -> Authorizer.allowsInTenant(each, Privilege.ADMINISTER))
+                .isPresent();
+    }
+
+    /** Whether the token is valid, and administers all graphs of its tenant. */
+    public boolean administers(Reader now, AccessToken token) {
+        return token.right() == AccessLevel.ADMINISTER
+                && token.scope().equals(AccessToken.Scope.TENANT)
+                && !hasExpired(token)
+                && row(now, token.tenant(), token.id())
+                        .filter(row -> NamedFields.of(row).unknownRestriction().isEmpty())
+                        .isPresent();
+    }
+
+    /**
+     * Called after a transaction has removed an administrator.
+     *
+     * @param refusal what cannot be done, and how to do it on purpose
+     * @throws HedgerowException WRONG_STATE if no token or user is left to administer the tenant
+     */
+    public void requireAdministrator(Transaction tx, String tenant, String refusal) {
+        for (Reader.Entry index : tx.stream(KeyRange.prefix(SERVICE, Tuple.of("token", tenant)))) {
+            if (find(tx, tenant, index.key().tuple().string(2))
+                    .filter(token -> administers(tx, token))
+                    .isPresent()) {
+                return;
+            }
+        }
+        for (Reader.Entry user : tx.stream(KeyRange.prefix(SERVICE, Tuple.of("user", tenant)))) {
+            if (administers(tx, tenant, user.key().tuple().string(2))) {
+                return;
+            }
+        }
+        throw HedgerowException.of(
+                Failure.WRONG_STATE,
+                refusal
+                        + ". First create another administrator with 'hedgerow token create NAME --right administer --ownerless'");
+    }
+
+    private Optional<Principal> standIn(
+            Function<Key, Optional<Tuple>> read, String tenant, String user) {
+        return grantsOf(read, tenant, user)
                 .map(grants ->
                         new Principal(
                                 user,

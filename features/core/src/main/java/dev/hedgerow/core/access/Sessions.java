@@ -24,7 +24,6 @@ import java.util.Optional;
  */
 public final class Sessions {
     private static final Subspace SERVICE = new Subspace(20, "service");
-    private static final int REVOKED_AT_ONCE = 1_000;
     private static final Duration SESSION_MAX = Duration.ofDays(7);
 
     /** Sessions of one token or user. A further one ends the oldest. */
@@ -188,17 +187,7 @@ public final class Sessions {
      */
     public static void revokeAll(Store store) {
         for (String kind : List.of("access", "token", "session", "owned", "password", "key")) {
-            KeyRange rows = KeyRange.prefix(SERVICE, Tuple.of(kind));
-            int deleted;
-            do {
-                deleted =
-                        store.transact(tx -> {
-                            List<Reader.Entry> page =
-                                    tx.scan(rows, REVOKED_AT_ONCE, Reader.Direction.ASCENDING);
-                            page.forEach(row -> tx.delete(row.key()));
-                            return page.size();
-                        });
-            } while (deleted == REVOKED_AT_ONCE);
+            Suspensions.forEach(store, kind, (tx, row) -> tx.delete(row.key()));
         }
     }
 }

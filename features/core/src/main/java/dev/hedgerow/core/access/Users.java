@@ -80,6 +80,13 @@ public final class Users {
         return SERVICE.key("user-taken", tenant, Digests.sha256(name.toLowerCase(Locale.ROOT)));
     }
 
+    /** Whether the user has come from a backup, and is not resumed yet. */
+    public static boolean isSuspended(Reader reader, String tenant, String name) {
+        return reader.get(key(tenant, name))
+                .filter(row -> Suspensions.isSuspended(row.fields()))
+                .isPresent();
+    }
+
     public static Optional<User> find(Reader reader, String tenant, String name) {
         return reader.get(key(tenant, name)).map(row -> decode(row.tuple()));
     }

@@ -4,6 +4,7 @@ import dev.hedgerow.cluster.ClusterRecovery;
 import dev.hedgerow.cluster.ClusterSetup;
 import dev.hedgerow.core.access.AccessTokens;
 import dev.hedgerow.core.access.Sessions;
+import dev.hedgerow.core.access.Suspensions;
 import dev.hedgerow.database.host.Identity;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.DurableFiles;
@@ -29,13 +30,24 @@ import java.util.List;
 
 /**
  * A data directory that was restored from a backup. It contains only the store. At the first start,
- * the server creates its volume, records the lost commits, and revokes tokens if that was asked
- * for. The file {@code restored} marks that this is not done yet.
+ * the server creates its volume, records the lost commits, and suspends or revokes the credentials
+ * of the backup. The file {@code restored} marks that this is not done yet.
  */
 public final class RestoredDataFolder {
     private static final String MARK = "restored";
 
-    private static final String REVOKE = "revoke tokens";
+    /** What the first start does with the tokens, users and access keys of the backup. */
+    public enum Credentials {
+        SUSPEND("suspend tokens"),
+        KEEP("keep tokens"),
+        REVOKE("revoke tokens");
+
+        private final String line;
+
+        Credentials(String line) {
+            this.line = line;
+        }
+    }
 
     private final Path mark;
 
@@ -47,13 +59,12 @@ public final class RestoredDataFolder {
      * Creates a data directory from a backup.
      *
      * @param data an empty or new directory
-     * @param revokesTokens whether the first start revokes all tokens and access keys of the backup
      * @throws HedgerowException NOT_FOUND if there is no complete backup, CORRUPT if a file has
      *     changed, ALREADY_EXISTS if the data directory is not empty
      */
-    public static Backup restore(Path backup, Path data, boolean revokesTokens) {
+    public static Backup restore(Path backup, Path data, Credentials credentials) {
         prepare(backup, data);
-        return install(backup, data, revokesTokens);
+        return install(backup, data, credentials);
     }
 
     /**
@@ -64,7 +75,7 @@ public final class RestoredDataFolder {
      *     {@link #restore}
      */
     public static ClusterRecovery.Result recover(
-            Path member, Path data, boolean revokesTokens, Environment environment) {
+            Path member, Path data, Credentials credentials, Environment environment) {
         if (!ClusterSetup.isMember(member)) {
             throw HedgerowException.of(
                     Failure.NOT_FOUND,
@@ -85,7 +96,7 @@ public final class RestoredDataFolder {
                 // removed. A recovered store may be older than the member's directory.
                 Identity.read(member).ifPresent(identity -> identity.withEpoch(0).write(data));
                 ClusterSetup.copySecret(member, data);
-                var _ = install(scratch.resolve("backup"), data, revokesTokens);
+                var _ = install(scratch.resolve("backup"), data, credentials);
                 return result;
             } finally {
                 DurableFiles.delete(scratch);
@@ -122,10 +133,10 @@ public final class RestoredDataFolder {
         var _ = PrivateFolders.make(data);
     }
 
-    private static Backup install(Path backup, Path data, boolean revokesTokens) {
+    private static Backup install(Path backup, Path data, Credentials credentials) {
         Backup found = Backups.verify(backup);
         // The mark comes first, so that no crash leaves a store that starts without it.
-        String text = found.stamp() + "\n" + (revokesTokens ? REVOKE + "\n" : "");
+        String text = found.stamp() + "\n" + credentials.line + "\n";
         DurableFiles.write(data.resolve(MARK), text.getBytes(StandardCharsets.US_ASCII));
         return Backups.restore(backup, data.resolve("store"));
     }
@@ -156,8 +167,10 @@ public final class RestoredDataFolder {
                     AccessTokens.invalidateCaches(tx);
                     return backup;
                 });
-        if (lines.contains(REVOKE)) {
+        if (lines.contains(Credentials.REVOKE.line)) {
             Sessions.revokeAll(store);
+        } else if (!lines.contains(Credentials.KEEP.line)) {
+            Suspensions.suspendAll(store);
         }
     }
 

@@ -2236,12 +2236,22 @@ paths:
     delete:
       tags: [Access]
       operationId: revokeToken
-      description: "Revokes a token. The next request with it is rejected."
+      description: "Revokes a token. The next request with it is rejected. If nobody would be left to administer the tenant, it fails with `wrong_state`."
       parameters:
         - {name: token, in: path, required: true, description: "The id of a token, not its secret", schema: {type: string, pattern: "^to_[0-9a-z]{26}$"}}
+        - {name: force, in: query, description: "Also revoke the last credential that administers the tenant", schema: {type: boolean, default: false}}
         - {$ref: "#/components/parameters/idempotencyKey"}
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/RevokedToken"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/credentials/resume:
+    post:
+      tags: [Access]
+      operationId: resumeCredentials
+      description: "Lists and resumes the tokens, users and access keys that the restore of a server has suspended: those of the caller's tenant, and for the operator those of all tenants. It needs the right to administer all graphs."
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/ResumeCredentials"}}}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/ResumedCredentials"}}}}
         default: {$ref: "#/components/responses/problem"}
   /v1/sign-in/codes:
     post:
@@ -3390,6 +3400,16 @@ components:
         name: {type: string, description: "The user name: 1 to 64 characters from a-z, 0-9, '.', '_' and '-'. It can never be reused."}
         password: {type: string, description: "The password, 8 to 1,024 characters"}
       additionalProperties: false
+    Credential:
+      description: "A token, a user or an access key, without its secret."
+      type: object
+      required: [kind, id, name, tenant, createdAt]
+      properties:
+        kind: {type: string, enum: [token, user, key]}
+        id: {type: string}
+        name: {type: string}
+        tenant: {type: string}
+        createdAt: {type: string, format: date-time}
     Credentials:
       description: "An attempt to sign in with a password."
       type: object
@@ -4950,6 +4970,20 @@ components:
         backup: {type: string, description: "The id of the backup; absent for a dump"}
         replaced: {type: string, description: "After a restore in place, the id of the deleted graph that has the earlier state"}
         omitted: {type: array, items: {$ref: "#/components/schemas/RestoreOmission"}, description: "What the restore did not carry over"}
+    ResumeCredentials:
+      description: "A request to resume suspended credentials."
+      type: object
+      properties:
+        except: {type: array, items: {type: string}, maxItems: 10000, description: "The ids or names of those that stay suspended. Each must match at least one."}
+        dryRun: {type: boolean, description: "Only list them"}
+      additionalProperties: false
+    ResumedCredentials:
+      description: "The credentials that were suspended."
+      type: object
+      required: [resumed, suspended]
+      properties:
+        resumed: {type: array, items: {$ref: "#/components/schemas/Credential"}, description: "Those that are valid again, or would be after a dry run"}
+        suspended: {type: array, items: {$ref: "#/components/schemas/Credential"}, description: "Those that were left out"}
     RetainGraph:
       description: "The new retention of a graph."
       type: object

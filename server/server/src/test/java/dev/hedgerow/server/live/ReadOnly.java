@@ -49,6 +49,7 @@ public final class ReadOnly {
                     "/v1/graphs/{graph}/schedules/{name}/resume",
                     "/v1/webhooks/{name}",
                     "/v1/password",
+                    "/v1/credentials/resume",
                     "/v1/sources/password",
                     "/v1/sign-in/codes",
                     "/v1/imports/{import}",

@@ -89,6 +89,7 @@ public final class Requests {
         bodies.put(graph + "/release", Map.of("action", "promote", "branch", "agent/one"));
         bodies.put("POST /v1/backups/local", Map.of("directory", "/nowhere/to/be/written"));
         bodies.put("POST /v1/tokens", Map.of("name", "made"));
+        bodies.put("POST /v1/credentials/resume", Map.of());
         users(bodies);
         bodies.put("POST /v1/session", Map.of("token", "none"));
         bodies.put("POST /v1/keys", Map.of("name", "made"));

@@ -26,6 +26,7 @@ import dev.hedgerow.server.live.LiveServer;
 import dev.hedgerow.server.live.LiveServer.Answer;
 import dev.hedgerow.server.runtime.ConfigurationReader;
 import dev.hedgerow.server.runtime.RestoredDataFolder;
+import dev.hedgerow.server.runtime.RestoredDataFolder.Credentials;
 import dev.hedgerow.testsupport.Mutant;
 import java.io.IOException;
 import java.net.URI;
@@ -313,7 +314,8 @@ final class ArchivesTest {
                 "control",
                 Optional.empty(),
                 folder.resolve("fetched"));
-        RestoredDataFolder.restore(folder.resolve("fetched"), folder.resolve("new/data"), false);
+        RestoredDataFolder.restore(
+                folder.resolve("fetched"), folder.resolve("new/data"), Credentials.KEEP);
         try (var server = LiveServer.withFlags(folder.resolve("new"), flags)) {
             assertThat(towns(server, "shop")).isEqualTo("A B");
         }
@@ -383,7 +385,7 @@ final class ArchivesTest {
                         "east",
                         Optional.empty(),
                         folder.resolve("fetched"));
-                RestoredDataFolder.restore(folder.resolve("fetched"), data, false);
+                RestoredDataFolder.restore(folder.resolve("fetched"), data, Credentials.KEEP);
                 Files.writeString(data.resolve("token"), fleet.control().token());
                 fleet.startRestored("east");
 

@@ -18,6 +18,7 @@ import dev.hedgerow.server.live.LiveServer;
 import dev.hedgerow.server.live.LiveServer.Answer;
 import dev.hedgerow.server.runtime.ConfigurationReader;
 import dev.hedgerow.server.runtime.RestoredDataFolder;
+import dev.hedgerow.server.runtime.RestoredDataFolder.Credentials;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -128,7 +129,8 @@ final class EncryptedArchivesTest {
                                                         .digest(known))))
                 .as("chunks named by their sum")
                 .isEmpty();
-        RestoredDataFolder.restore(folder.resolve("fetched"), folder.resolve("new/data"), false);
+        RestoredDataFolder.restore(
+                folder.resolve("fetched"), folder.resolve("new/data"), Credentials.KEEP);
         try (var server = LiveServer.withFlags(folder.resolve("new"), flags(OLD))) {
             assertThat(towns(server, "shop")).isEqualTo("A B " + MARKER);
             JsonNode report =

@@ -20,6 +20,7 @@ import dev.hedgerow.server.live.LiveServer;
 import dev.hedgerow.server.live.LiveServer.Answer;
 import dev.hedgerow.server.runtime.ConfigurationReader;
 import dev.hedgerow.server.runtime.RestoredDataFolder;
+import dev.hedgerow.server.runtime.RestoredDataFolder.Credentials;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Subspace;
 import java.io.IOException;
@@ -224,7 +225,9 @@ final class FrequentBackupsTest {
                 Optional.empty(),
                 folder.resolve(name + "-fetched"));
         RestoredDataFolder.restore(
-                folder.resolve(name + "-fetched"), folder.resolve(name + "/data"), false);
+                folder.resolve(name + "-fetched"),
+                folder.resolve(name + "/data"),
+                Credentials.KEEP);
     }
 
     @Test

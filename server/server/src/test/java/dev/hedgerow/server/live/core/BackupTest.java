@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.server.live.LiveServer;
 import dev.hedgerow.server.runtime.RestoredDataFolder;
+import dev.hedgerow.server.runtime.RestoredDataFolder.Credentials;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,7 +42,7 @@ class BackupTest {
         }
 
         Path second = folder.resolve("second");
-        var restored = RestoredDataFolder.restore(copy, second.resolve("data"), false);
+        var restored = RestoredDataFolder.restore(copy, second.resolve("data"), Credentials.KEEP);
 
         assertThat(restored.bytes()).isPositive();
         for (Path made : List.of(copy, second.resolve("data"))) {
@@ -75,9 +76,10 @@ class BackupTest {
         Path full = Files.createDirectories(folder.resolve("full"));
         Files.writeString(full.resolve("mine"), "x");
 
-        assertThatThrownBy(() -> RestoredDataFolder.restore(copy, full, false))
+        assertThatThrownBy(() -> RestoredDataFolder.restore(copy, full, Credentials.KEEP))
                 .hasMessageContaining("not empty");
-        assertThatThrownBy(() -> RestoredDataFolder.restore(full, folder.resolve("new"), false))
+        assertThatThrownBy(() ->
+                        RestoredDataFolder.restore(full, folder.resolve("new"), Credentials.KEEP))
                 .hasMessageContaining("no completed backup");
         Path broken;
         try (var files = Files.walk(copy)) {
@@ -89,7 +91,8 @@ class BackupTest {
         byte[] bytes = Files.readAllBytes(broken);
         bytes[bytes.length / 2] ^= 1;
         Files.write(broken, bytes);
-        assertThatThrownBy(() -> RestoredDataFolder.restore(copy, folder.resolve("newer"), false))
+        assertThatThrownBy(() ->
+                        RestoredDataFolder.restore(copy, folder.resolve("newer"), Credentials.KEEP))
                 .hasMessageContaining("is missing or corrupt");
     }
 
@@ -153,7 +156,7 @@ class BackupTest {
             server.post("/v1/backups/local", Map.of("directory", copy.toString()));
             lost = addTown(server, "LOST");
         }
-        var _ = RestoredDataFolder.restore(copy, folder.resolve("second/data"), true);
+        var _ = RestoredDataFolder.restore(copy, folder.resolve("second/data"), Credentials.REVOKE);
 
         String later;
         String newSecret;

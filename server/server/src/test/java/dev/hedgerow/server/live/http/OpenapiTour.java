@@ -391,6 +391,7 @@ final class OpenapiTour {
                         60);
         var made = recorded("createToken", server.post("/v1/tokens", body));
         recorded("listTokens", server.get("/v1/tokens"));
+        recorded("resumeCredentials", server.post("/v1/credentials/resume", Map.of()));
         recorded("showOwnToken", server.ask(made.text("token"), "GET", "/v1/tokens/self", null));
         var token = Map.of("token", made.text("token"));
         recorded("beginSession", server.post("/v1/session", token));

@@ -19,6 +19,7 @@ import dev.hedgerow.server.live.LiveFleet;
 import dev.hedgerow.server.live.LiveServer;
 import dev.hedgerow.server.live.Requests;
 import dev.hedgerow.server.runtime.RestoredDataFolder;
+import dev.hedgerow.server.runtime.RestoredDataFolder.Credentials;
 import dev.hedgerow.testsupport.Mutant;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -621,7 +622,7 @@ class CellsTest {
         run("/v1/cells/west/drain", Map.of());
         fleet.stop("control");
         DurableFiles.delete(control.data());
-        RestoredDataFolder.restore(folder.resolve("backup"), control.data(), false);
+        RestoredDataFolder.restore(folder.resolve("backup"), control.data(), Credentials.KEEP);
         fleet.startRestored("control");
 
         JsonNode plan = run("/v1/fleet/reconcile", Map.of("dryRun", true));

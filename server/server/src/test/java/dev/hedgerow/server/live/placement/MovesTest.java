@@ -30,6 +30,7 @@ import dev.hedgerow.server.live.LiveFleet;
 import dev.hedgerow.server.live.LiveServer;
 import dev.hedgerow.server.live.LiveServer.Answer;
 import dev.hedgerow.server.runtime.RestoredDataFolder;
+import dev.hedgerow.server.runtime.RestoredDataFolder.Credentials;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Stores;
@@ -530,7 +531,7 @@ final class MovesTest {
                 Files.move(
                         folder.resolve("east/data"),
                         folder.resolve("before-" + backup.getFileName()));
-        RestoredDataFolder.restore(backup, folder.resolve("east/data"), false);
+        RestoredDataFolder.restore(backup, folder.resolve("east/data"), Credentials.KEEP);
         Files.copy(lost.resolve("token"), folder.resolve("east/data/token"));
         fleet.startRestored("east");
     }

@@ -9,6 +9,7 @@ import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.server.live.LiveFleet;
 import dev.hedgerow.server.live.LiveServer;
 import dev.hedgerow.server.runtime.RestoredDataFolder;
+import dev.hedgerow.server.runtime.RestoredDataFolder.Credentials;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,7 +49,8 @@ class RestoredCellTest {
                 .post(
                         "/v1/backups/local",
                         Map.of("directory", folder.resolve("backup").toString()));
-        RestoredDataFolder.restore(folder.resolve("backup"), folder.resolve("second/data"), false);
+        RestoredDataFolder.restore(
+                folder.resolve("backup"), folder.resolve("second/data"), Credentials.KEEP);
     }
 
     private LiveServer start(String directory, String role) throws IOException {

@@ -16,6 +16,7 @@ import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.server.live.LiveFleet;
 import dev.hedgerow.server.live.LiveServer;
 import dev.hedgerow.server.runtime.RestoredDataFolder;
+import dev.hedgerow.server.runtime.RestoredDataFolder.Credentials;
 import dev.hedgerow.sources.SourceStore;
 import dev.hedgerow.store.Subspace;
 import java.io.IOException;
@@ -153,7 +154,8 @@ final class UpgradeTest {
         Path fetched = Files.createDirectory(fixture.folder().resolve("fetched"));
         Archives.fetch(
                 server.runtime().core().egress().archive(), "control", Optional.empty(), fetched);
-        RestoredDataFolder.restore(fetched, fixture.folder().resolve("cell/data"), false);
+        RestoredDataFolder.restore(
+                fetched, fixture.folder().resolve("cell/data"), Credentials.KEEP);
         try (var cell = fixture.startWithArchive("cell")) {
             assertHasTheNotes(cell, "notes");
         }

@@ -8,6 +8,7 @@ import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.server.live.FedGraph;
 import dev.hedgerow.server.live.LiveServer;
 import dev.hedgerow.server.runtime.RestoredDataFolder;
+import dev.hedgerow.server.runtime.RestoredDataFolder.Credentials;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -271,7 +272,7 @@ class SourceSelectionTest extends PostgresFixture {
         assertThat(command("backup create " + backup)).doesNotContain("exit");
         server.close();
         folder = folder.resolve("restored");
-        RestoredDataFolder.restore(backup, folder.resolve("data"), false);
+        RestoredDataFolder.restore(backup, folder.resolve("data"), Credentials.KEEP);
         String advice = "hedgerow source password " + address();
         assertThat(RestoredDataFolder.sources(folder.resolve("data"), server.environment()))
                 .singleElement()

@@ -6,6 +6,7 @@ import dev.hedgerow.dynamodb.ApiAction;
 import dev.hedgerow.server.dynamodb.DynamoDbEndpoint;
 import dev.hedgerow.server.live.LiveServer;
 import dev.hedgerow.server.runtime.RestoredDataFolder;
+import dev.hedgerow.server.runtime.RestoredDataFolder.Credentials;
 import dev.hedgerow.server.runtime.ServerConfiguration;
 import dev.hedgerow.tables.TableKeys;
 import dev.hedgerow.tables.TableKeys.TableKey;
@@ -297,7 +298,7 @@ class TablesTest {
         assertThat(made.status()).as(made.body()).isEqualTo(201);
 
         Path second = folder.resolve("second");
-        var _ = RestoredDataFolder.restore(copy, second.resolve("data"), false);
+        var _ = RestoredDataFolder.restore(copy, second.resolve("data"), Credentials.KEEP);
 
         try (var restored = new LiveServer(second)) {
             var get = Map.of("TableName", "kept", "Key", Map.of("id", Map.of("S", "a")));
