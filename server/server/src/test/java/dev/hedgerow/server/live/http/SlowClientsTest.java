@@ -281,10 +281,9 @@ class SlowClientsTest {
             post("", Map.of("name", "small"));
             post("", Map.of("name", "wide", "schema", schema("")));
             String first = write("main", -1, "title", "first");
-            String last = first;
             String text = "wide text ".repeat(50_000);
             for (int id = 0; id < ROWS; id++) {
-                last =
+                var _ =
                         id % 2 == 0
                                 ? write("main", id, "letters", Collections.nCopies(150_000, "a"))
                                 : write("main", id, "text", text);
@@ -313,7 +312,7 @@ class SlowClientsTest {
             for (int id = 1; id < ROWS; id += 2) {
                 var _ = write("draft", id, "text", text + "draft");
             }
-            last = write("main", 1, "text", text + "main");
+            String last = write("main", 1, "text", text + "main");
             post("/wide/reviews", Map.of("from", "draft"));
             post("/wide/search", Map.of("text", "wide", "limit", 1));
             return requests(first, last);
