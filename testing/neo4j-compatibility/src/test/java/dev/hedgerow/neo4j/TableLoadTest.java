@@ -274,7 +274,14 @@ final class TableLoadTest {
                                                 pick(targets),
                                                 String.valueOf(100 + serial++)))
                                 .limit(sources.isEmpty() || targets.isEmpty() ? 0 : 8));
-        Stream<List<String>> ends = keys.map(key -> key.subList(0, isKeyed ? 3 : 2));
+        // Unlike MERGE, a load refuses a row that matches several.
+        List<String> parallel =
+                oracle.apply(
+                        "MATCH (a:A)-[e:R]->(b:B) WITH a, b, count(e) AS n WHERE n > 1 RETURN a.id + ' ' + b.id");
+        Stream<List<String>> ends =
+                keys.map(key -> key.subList(0, isKeyed ? 3 : 2))
+                        .filter(key ->
+                                mode.equals("insert") || !parallel.contains(String.join(" ", key)));
         return table(
                 "A:R:B",
                 List.of("from", "to", "k").subList(0, isKeyed ? 3 : 2),

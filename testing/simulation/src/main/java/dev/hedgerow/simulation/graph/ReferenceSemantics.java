@@ -277,9 +277,13 @@ final class ReferenceSemantics {
         return Optional.empty();
     }
 
-    /** Conflicts of added edges whose source or target the other side deleted. */
+    /**
+     * Conflicts of added edges whose source or target the other side deleted. A kept one brings it
+     * back.
+     */
     private static Optional<String> edgesLost(
             Sides sides, Map<ModelKey, Map<String, Object>> values) {
+        var returning = new TreeSet<ModelKey>();
         for (ModelKey edge : new TreeSet<>(values.keySet())) {
             boolean lost =
                     edge.isEdge()
@@ -291,8 +295,18 @@ final class ReferenceSemantics {
             }
             if (lost && !sides.winner().get()) {
                 values.remove(edge);
+            } else if (lost) {
+                returning.addAll(List.of(edge.source(), edge.target()));
             }
         }
+        returning.removeIf(values::containsKey);
+        returning.forEach(node ->
+                put(
+                        values,
+                        node,
+                        sides.theirs().values(node) == null
+                                ? sides.base().values(node)
+                                : sides.theirs().values(node)));
         return Optional.empty();
     }
 }

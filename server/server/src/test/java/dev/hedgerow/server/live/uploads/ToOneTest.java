@@ -134,7 +134,7 @@ final class ToOneTest {
     }
 
     private static String node(String id, String label) {
-        return "{\"type\": \"Node\", \"data\": {\"id\": \"%s\", \"labels\": [\"%s\"]}}\n"
+        return "{\"op\": \"upsert\", \"type\": \"Node\", \"data\": {\"id\": \"%s\", \"labels\": [\"%s\"]}}\n"
                 .formatted(id, label);
     }
 
