@@ -65,7 +65,7 @@ final class OfflineCommands {
 Start it with: hedgerow up --data %s
 Or give that directory to --open or hedgerow.open.
 The server writes a new administrator's token at its first start. %s
-Only in a fleet: add --restore-as copy, or --restore-as cell. Only the control cell has tokens.\
+In a fleet, or with an archive location: add --restore-as copy, or --restore-as cell. Only the control cell has tokens.\
 """
                     .formatted(
                             data,

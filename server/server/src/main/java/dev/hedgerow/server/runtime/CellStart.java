@@ -59,6 +59,14 @@ record CellStart(
             if (isInFleet && isRestored) {
                 return asCell(found, identity);
             }
+            if (isRestored
+                    && options.role().isEmpty()
+                    && configuration.egress().archive().address().isPresent()) {
+                throw HedgerowException.of(
+                        Failure.INVALID_CONFIGURATION,
+                        "%s was restored from a backup, and would delete files in the archive location that the original server can need. Add '--restore-as copy' to only read them, or '--restore-as cell' if it replaces that server"
+                                .formatted(configuration.data()));
+            }
             found.link()
                     .removal()
                     .ifPresent(removal -> {

@@ -316,7 +316,10 @@ final class ArchivesTest {
                 folder.resolve("fetched"));
         RestoredDataFolder.restore(
                 folder.resolve("fetched"), folder.resolve("new/data"), Credentials.KEEP);
-        try (var server = LiveServer.withFlags(folder.resolve("new"), flags)) {
+        assertThatThrownBy(() -> LiveServer.withFlags(folder.resolve("new"), flags))
+                .hasMessageContaining("--restore-as copy");
+        var asCell = Stream.concat(flags.stream(), Stream.of("--restore-as", "cell")).toList();
+        try (var server = LiveServer.withFlags(folder.resolve("new"), asCell)) {
             assertThat(towns(server, "shop")).isEqualTo("A B");
         }
     }

@@ -131,7 +131,8 @@ final class EncryptedArchivesTest {
                 .isEmpty();
         RestoredDataFolder.restore(
                 folder.resolve("fetched"), folder.resolve("new/data"), Credentials.KEEP);
-        try (var server = LiveServer.withFlags(folder.resolve("new"), flags(OLD))) {
+        var asCell = Stream.concat(flags(OLD).stream(), Stream.of("--restore-as", "cell")).toList();
+        try (var server = LiveServer.withFlags(folder.resolve("new"), asCell)) {
             assertThat(towns(server, "shop")).isEqualTo("A B " + MARKER);
             JsonNode report =
                     done(
