@@ -98,6 +98,7 @@ final class ComputedValuesTest {
                         SELL,
                         ITEM + "WITH i, i.stock AS old SET i.stock = old - 1",
                         ITEM + "SET i += {stock: i.stock - 1}",
+                        ITEM + "SET i.name = toString(i.stock) SET i.stock = toInteger(i.name) - 1",
                         ITEM + "WITH i, {stock: i.stock - 1} AS m SET i += m",
                         ITEM + "WITH i, properties(i) AS m SET i.stock = m.stock - 1",
                         ITEM + "WITH i {.stock} AS m, i SET i.stock = m.stock - 1",
@@ -206,6 +207,61 @@ final class ComputedValuesTest {
                 assertThat(stock(main)).as(read).isEqualTo(sees ? other : 4L);
             });
         }
+    }
+
+    @Test
+    void scanThatDoesNotReturnAValueLeavesItStale() {
+        try (var tx = main.begin()) {
+            tx.run(READ);
+            main.run(SELL);
+            tx.run("MATCH (i:Item) RETURN i.stock ORDER BY i.stock DESC LIMIT 1");
+
+            assertThatThrownBy(() -> tx.run(ITEM + "SET i.stock = 4"))
+                    .hasMessageContaining("since this transaction read it");
+        }
+    }
+
+    @Test
+    void equalValuesOfSeveralMergeBasesStayDisputed() {
+        var sum = MergeOptions.DEFAULT.resolveAll(Conflict.Side.SUM);
+        Session a = branch("a", SELL);
+        branch("b", SELL);
+        merge("a", main);
+        List.of(main, a).forEach(each -> each.merge("b", sum));
+        main.run(ITEM + "SET i.stock = i.stock + 1");
+
+        assertThat(conflicts(main.merge("a"))).hasSize(1);
+        main.merge("a", sum);
+        assertThat(stock(main)).isEqualTo(4L);
+    }
+
+    @Test
+    void sumCountsAnUpdateThatTheBaseHasPickedToo() {
+        declare("sum");
+        Session a = branch("a");
+        Session b = branch("b", SELL);
+        String sale = b.head();
+        List.of(a, main).forEach(each -> each.cherryPick(sale, MergeOptions.DEFAULT));
+        List.of(a, b).forEach(each -> merge("main", each));
+        a.run(SELL);
+
+        merge("a", b);
+
+        assertThat(stock(b)).isEqualTo(3L);
+    }
+
+    @Test
+    void sumCountsTheRevertOfAPickedUpdate() {
+        declare("sum");
+        Session a = branch("a", SELL);
+        String sale = a.head();
+        main.cherryPick(sale, MergeOptions.DEFAULT);
+        a.revert(sale, MergeOptions.DEFAULT);
+
+        merge("a", main);
+        assertThat(stock(main)).isEqualTo(5L);
+        main.cherryPick(sale, MergeOptions.DEFAULT);
+        assertThat(stock(main)).isEqualTo(4L);
     }
 
     @Test
@@ -351,17 +407,18 @@ final class ComputedValuesTest {
     }
 
     @Test
-    void factFollowsARenamedProperty() {
-        if (!isOpen) {
-            branch("a", SELL);
-            main.run(SELL);
+    void factFollowsAPropertyOfATypedGraph() {
+        for (String type : List.of("I64", "F64")) {
+            main = db.createGraph("g" + graphs++, "node Item { id: I64 @key  stock: I64 }");
+            main.run("CREATE (:Item {id: 1, stock: 5})");
+            branch("a", ITEM + "SET i.stock = 4");
+            main.run(
+                    ITEM
+                            + "WITH i, i.stock AS old DELETE i CREATE (:Item {id: 1, stock: old - 1})");
             main.applySchema(
-                    SCHEMA.formatted("@rename_from(\"old\")")
-                            .replace("stock: I64?", "left: I64?")
-                            .replace("(stock", "(left")
-                            .replace("old", "stock"));
+                    "node Item { id: I64 @key  left: %s @rename_from(\"stock\") }".formatted(type));
 
-            assertThat(conflicts(main.merge("a"))).hasSize(1);
+            assertThat(conflicts(main.merge("a"))).as(type).hasSize(1);
         }
     }
 }

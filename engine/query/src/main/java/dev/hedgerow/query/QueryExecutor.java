@@ -500,6 +500,9 @@ final class QueryExecutor {
                                 plan.version(),
                                 observed.data(),
                                 observed.sending(rows));
+        if (observed != null) {
+            var _ = observed.accept();
+        }
         rows.send();
         call.log().ended(rows.count());
         return new QueryStream.Summary(

@@ -1,13 +1,16 @@
 package dev.hedgerow.query;
 
-import dev.hedgerow.graph.MergeConflict;
+import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.query.ModelMerge.Version;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The values that the commits of {@link MergeModelTest} have computed from their old ones. */
@@ -37,40 +40,69 @@ final class ModelComputed {
     }
 
     /**
-     * Marks the equal changes that a commit of only one side has computed.
+     * Marks the equal changes that a commit of only one side has computed, and the different values
+     * whose merge bases have such a conflict.
      *
-     * @param allowed conflicts that are right if such a commit has computed the property in any
-     *     row, because the retention has passed the log of its branch
+     * @param collected whether the retention has passed logs. A conflict of the preview is then
+     *     right if a commit has computed its property in any row.
      */
     void dispute(
             Map<String, Map<String, Object>> rows,
             Map<String, Map<String, Object>> base,
             List<Version> sides,
-            List<MergeConflict> allowed) {
-        Set<Version> ours = sides.getFirst().reach();
-        Set<Version> theirs = sides.getLast().reach();
-        List<Cell> rivals =
-                Stream.concat(ours.stream(), theirs.stream())
-                        .filter(each -> ours.contains(each) != theirs.contains(each))
-                        .flatMap(each -> cells.getOrDefault(each, List.of()).stream())
-                        .toList();
+            boolean collected,
+            MergePreview preview) {
+        Version ours = sides.getFirst();
+        Version theirs = sides.getLast();
+        Predicate<Cell> areEqual =
+                cell -> value(ours.rows(), cell).equals(value(theirs.rows(), cell));
         Stream<Cell> coarse =
-                allowed.stream()
+                preview.conflicts().stream()
                         .map(each -> new Cell(each.entity().toString(), each.property().orElse("")))
                         .filter(each ->
-                                cells.values().stream()
-                                        .flatMap(List::stream)
-                                        .anyMatch(any -> any.property().equals(each.property())));
-        Stream.concat(rivals.stream(), coarse)
-                .forEach(cell -> {
-                    Object value = value(sides.getFirst().rows(), cell);
-                    if (!value.equals("")
-                            && value.equals(value(sides.getLast().rows(), cell))
-                            && !value.equals(value(base, cell))) {
-                        Objects.requireNonNull(rows.get(cell.row()))
-                                .put(cell.property(), ModelMerge.UNSETTLED);
-                    }
-                });
+                                collected
+                                        && cells.values().stream()
+                                                .flatMap(List::stream)
+                                                .anyMatch(any ->
+                                                        any.property().equals(each.property())));
+        var disputed =
+                new ArrayList<>(
+                        Stream.concat(rivals(List.of(ours), theirs), coarse)
+                                .filter(
+                                        areEqual.and(cell ->
+                                                !value(ours.rows(), cell).equals("")
+                                                        && !value(ours.rows(), cell)
+                                                                .equals(value(base, cell))))
+                                .toList());
+        List<Version> bases = ModelMerge.best(ours.reach(), theirs.reach());
+        for (int i = 1; i < bases.size(); i++) {
+            List<Version> earlier = bases.subList(0, i);
+            Version next = bases.get(i);
+            rivals(earlier, next)
+                    .filter(areEqual.negate())
+                    .filter(cell ->
+                            ours.rows().containsKey(cell.row())
+                                    && theirs.rows().containsKey(cell.row())
+                                    && !value(next.rows(), cell).equals(""))
+                    .filter(cell ->
+                            earlier.stream()
+                                    .anyMatch(each ->
+                                            value(each.rows(), cell)
+                                                    .equals(value(next.rows(), cell))))
+                    .forEach(disputed::add);
+        }
+        disputed.forEach(cell ->
+                Objects.requireNonNull(rows.get(cell.row()))
+                        .put(cell.property(), ModelMerge.UNSETTLED));
+    }
+
+    private Stream<Cell> rivals(List<Version> some, Version other) {
+        Set<Version> ours =
+                some.stream().flatMap(each -> each.reach().stream()).collect(Collectors.toSet());
+        Set<Version> theirs = other.reach();
+        return Stream.concat(ours.stream(), theirs.stream())
+                .filter(each -> ours.contains(each) != theirs.contains(each))
+                .flatMap(each -> cells.getOrDefault(each, List.of()).stream());
     }
 
     private static Object value(Map<String, Map<String, Object>> rows, Cell cell) {

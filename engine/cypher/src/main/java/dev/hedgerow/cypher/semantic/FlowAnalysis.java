@@ -32,7 +32,16 @@ import org.jspecify.annotations.Nullable;
 public final class FlowAnalysis {
     /** These functions read no property of the entities that they get, and return none of them. */
     private static final Set<String> OF_IDENTITY =
-            Set.of("id", "elementid", "labels", "type", "count", "size", "length", "isempty");
+            Set.of(
+                    "id",
+                    "elementid",
+                    "labels",
+                    "type",
+                    "count",
+                    "size",
+                    "length",
+                    "isempty",
+                    "keys");
 
     /** These read no property either, and return entities. */
     private static final Set<String> PASSING =
@@ -105,6 +114,12 @@ public final class FlowAnalysis {
     private final Set<String> computed = new HashSet<>();
     private Map<String, Taint> variables = new HashMap<>();
 
+    /** By property, the reads on which the values depend that the query has assigned to it. */
+    private final Map<String, Set<Read>> assigned = new HashMap<>();
+
+    /** After a deletion, a new entity can take the key of an old one. */
+    private boolean hasDeleted;
+
     private FlowAnalysis(Taint parameters) {
         this.parameters = parameters;
     }
@@ -161,9 +176,9 @@ public final class FlowAnalysis {
     private void clause(Clause clause) {
         switch (clause) {
             case Clause.Match match -> match.patterns().forEach(this::bind);
-            case Clause.Create(List<Pattern> patterns) -> patterns.forEach(this::bind);
+            case Clause.Create(List<Pattern> patterns) -> patterns.forEach(this::create);
             case Clause.Merge(Pattern pattern, var onCreate, var onMatch) -> {
-                bind(pattern);
+                create(pattern);
                 onCreate.forEach(this::set);
                 onMatch.forEach(this::set);
             }
@@ -183,7 +198,7 @@ public final class FlowAnalysis {
                     call.yields().forEach(each -> let(each.variable().name(), result));
                 }
             }
-            case Clause.Delete _ -> {}
+            case Clause.Delete _ -> hasDeleted = true;
         }
     }
 
@@ -221,15 +236,30 @@ public final class FlowAnalysis {
         variables.merge(name, new Taint(Set.of(), true, names, false), Taint::and);
     }
 
+    private void create(Pattern pattern) {
+        bind(pattern);
+        if (hasDeleted) {
+            pattern.nodes().forEach(each -> assignAll(each.variable(), each.properties()));
+            pattern.relationships().forEach(each -> assignAll(each.variable(), each.properties()));
+        }
+    }
+
+    private void assignAll(String variable, @Nullable Expression properties) {
+        Taint entity = variables.getOrDefault(variable, Taint.ENTITY);
+        if (properties instanceof Expression.MapLiteral map) {
+            map.entries().forEach((name, value) -> assign(entity, name, of(value)));
+        } else {
+            assign(entity, ANY, of(properties).member(ANY));
+        }
+    }
+
     private void set(SetItem item) {
         switch (item) {
             case SetItem.Assignments(var assignments) ->
                     assignments.forEach(
                             each -> assign(of(each.entity()), name(each.name()), of(each.value())));
-            case SetItem.AllProperties(var target, Expression.MapLiteral map, _) ->
-                    map.entries().forEach((name, value) -> assign(of(target), name, of(value)));
             case SetItem.AllProperties(var target, Expression value, _) ->
-                    assign(of(target), ANY, of(value).member(ANY));
+                    assignAll(target.name(), value);
             case SetItem.Labels _ -> {}
         }
     }
@@ -239,7 +269,12 @@ public final class FlowAnalysis {
     }
 
     private void assign(Taint entity, String property, Taint value) {
+        Set<Read> reads = value.reads();
         for (Read read : value.reads()) {
+            reads = union(reads, assigned.getOrDefault(read.property(), Set.of()));
+        }
+        assigned.merge(property, reads, FlowAnalysis::union);
+        for (Read read : reads) {
             if (read.canBeOf(entity)) {
                 if (property.equals(ANY)) {
                     computed.add(read.property());

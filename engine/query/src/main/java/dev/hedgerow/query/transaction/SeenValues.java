@@ -16,12 +16,16 @@ import dev.hedgerow.kernel.HedgerowException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,8 +34,9 @@ import org.jspecify.annotations.Nullable;
  * Berenson et al., SIGMOD 1995), and fails. Overwriting any of them counts as computed in merges.
  *
  * <p>A value counts as seen if a statement reads it, and {@link PropertyFlow} says that a column
- * can depend on that property. The last read counts. After its own write, the transaction has the
- * entity's lock, so it need not look again.
+ * can depend on that property. A later read replaces the value only if its statement returns a row
+ * for each entity that it reads, because otherwise the client need not get the new one. After its
+ * own write, the transaction has the entity's lock, so it need not look again.
  *
  * <p>Beyond its limits, it keeps the version of the graph in place of further values. The property
  * then counts as seen in all entities of that version.
@@ -57,8 +62,8 @@ public final class SeenValues implements AutoCloseable {
     /** By property. {@link PropertyFlow#ANY} stands for those that are not listed. */
     private final Map<Entity, Map<String, Object>> values = new HashMap<>();
 
-    /** By property, the first version from which not all seen values were kept. */
-    private final Map<String, GraphVersion> versions = new HashMap<>();
+    /** By property, the versions from which not all seen values were kept, oldest first. */
+    private final Map<String, Set<GraphVersion>> versions = new HashMap<>();
 
     private final List<Runnable> releases = new ArrayList<>();
     private long bytes;
@@ -93,9 +98,14 @@ public final class SeenValues implements AutoCloseable {
         private final GraphData data;
         private final boolean streams;
         private final Map<Entity, Map<String, Object>> fresh = new HashMap<>();
+        private final Set<Entity> unpublished = new HashSet<>();
         private final Set<String> unkept = ConcurrentHashMap.newKeySet();
         private final Set<String> overwritten = new HashSet<>();
-        private final Map<String, Integer> counts = new HashMap<>();
+
+        /** By property, the entities that were read. */
+        private final Map<String, Set<Entity>> read = new HashMap<>();
+
+        private long rowCount;
         private long freshBytes;
         private volatile boolean hasEnded;
 
@@ -115,12 +125,13 @@ public final class SeenValues implements AutoCloseable {
         /** The sink to which it must send its rows. */
         public RowSink sending(RowSink rows) {
             return row -> {
+                rowCount++;
                 if (flow.returnsEntities() && watches(ANY)) {
                     var _ = Entities.anyIn(row, this::sees);
                 }
                 if (streams) {
                     synchronized (SeenValues.this) {
-                        publish();
+                        publish(unpublished, _ -> false);
                     }
                 }
                 return rows.accept(row);
@@ -156,14 +167,15 @@ public final class SeenValues implements AutoCloseable {
             if (isDeleted(entity)) {
                 return;
             }
+            Set<Entity> entities = read.computeIfAbsent(property, _ -> new HashSet<>());
             Map<String, Object> now = current(data, isNode, number, property);
             long size = ENTRY_BYTES + ValueSizes.of(now);
-            if (bytes + freshBytes + size > BYTES_MAX
-                    || counts.merge(property, 1, Integer::sum) > ENTITIES_MAX) {
+            if (bytes + freshBytes + size > BYTES_MAX || entities.size() >= ENTITIES_MAX) {
                 unkept.add(property);
             } else {
-                freshBytes += size;
-                update(fresh, entity, now);
+                freshBytes += entities.add(entity) ? size : 0;
+                update(fresh, entity, now, _ -> true);
+                unpublished.add(entity);
             }
         }
 
@@ -215,13 +227,14 @@ public final class SeenValues implements AutoCloseable {
             return true;
         }
 
-        private void publish() {
-            fresh.forEach((entity, seen) -> update(values, entity, seen));
-            fresh.clear();
+        private void publish(Set<Entity> entities, Predicate<String> replaces) {
+            entities.forEach(entity ->
+                    update(values, entity, Objects.requireNonNull(fresh.get(entity)), replaces));
+            unpublished.clear();
             bytes += freshBytes;
             freshBytes = 0;
             for (String property : unkept) {
-                if (versions.putIfAbsent(property, version) == null) {
+                if (versions.computeIfAbsent(property, _ -> new LinkedHashSet<>()).add(version)) {
                     releases.add(hold.apply(version));
                 }
             }
@@ -233,9 +246,15 @@ public final class SeenValues implements AutoCloseable {
         public Set<String> accept() {
             hasEnded = true;
             synchronized (SeenValues.this) {
-                publish();
+                publish(fresh.keySet(), this::wasReturned);
             }
             return overwritten;
+        }
+
+        private boolean wasReturned(String property) {
+            return (property.equals(ANY) && !flow.returns(ANY))
+                    || (!unkept.contains(property)
+                            && read.getOrDefault(property, Set.of()).size() <= rowCount);
         }
     }
 
@@ -253,25 +272,46 @@ public final class SeenValues implements AutoCloseable {
         return all;
     }
 
+    /**
+     * @param replaces whether a known value of a property gives way
+     */
     private static void update(
-            Map<Entity, Map<String, Object>> all, Entity entity, Map<String, Object> newer) {
+            Map<Entity, Map<String, Object>> all,
+            Entity entity,
+            Map<String, Object> newer,
+            Predicate<String> replaces) {
         Map<String, Object> known = all.computeIfAbsent(entity, _ -> new HashMap<>());
-        if (newer.get(ANY) == ABSENT) {
+        boolean replacesAll = newer.get(ANY) == ABSENT && replaces.test(ANY);
+        if (replacesAll) {
             known.values().removeIf(value -> value != OWN);
         }
-        newer.forEach(
-                (name, value) -> known.merge(name, value, (old, now) -> old == OWN ? old : now));
+        boolean wasWhole = known.containsKey(ANY);
+        newer.forEach((name, value) -> {
+            Object old = known.getOrDefault(name, wasWhole ? ABSENT : null);
+            if (old == null
+                    || value == OWN
+                    || (old != OWN
+                            && (replacesAll
+                                    || (newer.get(ANY) != ABSENT && replaces.test(name))))) {
+                known.put(name, value);
+            }
+        });
     }
 
-    /** What the client has last seen of a property; null if nothing. */
+    /** What the client has seen of a property; null if nothing. */
     private @Nullable Object seen(Entity entity, String name) {
         Map<String, Object> known = values.getOrDefault(entity, Map.of());
         Object value = known.getOrDefault(name, known.get(ANY));
-        GraphVersion version = versions.getOrDefault(name, versions.get(ANY));
-        if (value != null || version == null) {
-            return value;
-        }
-        GraphData data = version.data();
+        return value != null
+                ? value
+                : Stream.of(name, ANY)
+                        .flatMap(each -> versions.getOrDefault(each, Set.of()).stream())
+                        .flatMap(version -> find(version.data(), entity, name).stream())
+                        .findFirst()
+                        .orElse(null);
+    }
+
+    private static Optional<Object> find(GraphData data, Entity entity, String name) {
         EntitySet all = entity.isNode() ? data.nodes(_ -> true) : data.relationships(_ -> true);
         EntitySet.Cursor candidates = all.identified(entity.id());
         for (var found = new long[1]; candidates.next(found) > 0; ) {
@@ -280,10 +320,11 @@ public final class SeenValues implements AutoCloseable {
                             entity.isNode()
                                     ? data.nodeId(found[0])
                                     : data.relationshipId(found[0]))) {
-                return current(data, entity.isNode(), found[0], name).get(name);
+                return Optional.ofNullable(
+                        current(data, entity.isNode(), found[0], name).get(name));
             }
         }
-        return null;
+        return Optional.empty();
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.hedgerow.graph.merge.UpdateLog.Update;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.Sizes;
+import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Property;
@@ -18,8 +19,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -45,38 +48,68 @@ final class ConcurrentUpdates {
     private final UpdateLog log;
     private final Side ours;
     private final Side theirs;
+    private final Function<CommitTimestamp, Side> common;
+    private final boolean isOneCommit;
 
     private @Nullable List<Update> rivals;
     private final List<Update> shared = new ArrayList<>();
+    private final Set<Long> picked = new HashSet<>();
 
     /** By the type and the name of a property, the rows in which a rival has computed it. */
     private final Map<List<Object>, SeenRefs> computed = new HashMap<>();
 
     private final Map<Integer, Map<Ref, List<Update>>> sharedRows = new HashMap<>();
 
-    /** The commits of each side that make or take back one update. */
-    private record Tally(List<Update> ours, List<Update> theirs) {
-        Stream<Update> all() {
+    /**
+     * The commits that make or take back one update: those of each side, and those that both
+     * contain.
+     */
+    private record Tally(List<Update> ours, List<Update> theirs, List<Update> common) {
+        Stream<Update> ofSides() {
             return Stream.concat(ours.stream(), theirs.stream());
         }
 
         /**
-         * 1 if a side has made the update, -1 if it has taken it back. A repetition adds nothing.
+         * The commits of a side that have an effect. They make the update and take it back in turn.
          */
-        static int net(List<Update> side) {
-            side.sort(Comparator.comparing(each -> each.commit().id()));
-            int net = 0;
-            for (Update each : side) {
-                net = Integer.signum(net + Long.signum(each.derivation().identity()));
+        List<Update> steps(List<Update> side) {
+            var steps = new ArrayList<Update>();
+            int state = 0;
+            for (List<Update> part : List.of(common, side)) {
+                steps.clear();
+                part.sort(Comparator.comparing(each -> each.commit().id()));
+                for (Update each : part) {
+                    int next = Integer.signum(state + sign(each));
+                    if (next != state) {
+                        steps.add(each);
+                    }
+                    state = next;
+                }
             }
-            return net;
+            return steps;
         }
     }
 
-    ConcurrentUpdates(UpdateLog log, Side ours, Side theirs) {
+    private static int sign(Update update) {
+        return Long.signum(update.derivation().identity());
+    }
+
+    /**
+     * @param common passes the commits that both sides contain, from a timestamp on
+     * @param isOneCommit whether theirs is a commit that somebody applies now, whatever ours has
+     *     made and taken back
+     */
+    private ConcurrentUpdates(
+            UpdateLog log,
+            Side ours,
+            Side theirs,
+            Function<CommitTimestamp, Side> common,
+            boolean isOneCommit) {
         this.log = log;
         this.ours = ours;
         this.theirs = theirs;
+        this.common = common;
+        this.isOneCommit = isOneCommit;
     }
 
     /** The updates of two states, without those that both contain. */
@@ -84,12 +117,26 @@ final class ConcurrentUpdates {
         return new ConcurrentUpdates(
                 log,
                 updates -> log.each(ours, theirs, updates),
-                updates -> log.each(theirs, ours, updates));
+                updates -> log.each(theirs, ours, updates),
+                since -> updates -> log.eachSince(ours.common(theirs), since, updates),
+                false);
+    }
+
+    /** For a cherry-pick or revert, whose base is the state before the update. */
+    static ConcurrentUpdates against(
+            UpdateLog log, VersionVector ours, VersionVector base, Update theirs) {
+        return new ConcurrentUpdates(
+                log,
+                updates -> log.each(ours, base, updates),
+                updates -> updates.accept(theirs),
+                _ -> _ -> {},
+                true);
     }
 
     /** For a merge whose base is one of its sides, and for an import. */
     static ConcurrentUpdates none(GraphContext context, Reader now) {
-        return new ConcurrentUpdates(new UpdateLog(context, now, _ -> now), _ -> {}, _ -> {});
+        return new ConcurrentUpdates(
+                new UpdateLog(context, now, _ -> now), _ -> {}, _ -> {}, _ -> _ -> {}, false);
     }
 
     UpdateLog log() {
@@ -99,20 +146,8 @@ final class ConcurrentUpdates {
     private List<Update> rivals() {
         if (rivals == null) {
             var found = new ArrayList<Update>();
-            var picked = new HashSet<Long>();
-            for (Tally tally : tallies()) {
-                int net = Tally.net(tally.theirs());
-                if (net != Tally.net(tally.ours())) {
-                    tally.all().forEach(found::add);
-                } else if (net != 0) {
-                    shared.add(tally.theirs().getLast());
-                    // A side that has picked a merge commit has all that it brought.
-                    tally.all()
-                            .filter(Update::isMerge)
-                            .flatMap(merge -> log.broughtBy(merge).stream())
-                            .forEach(each -> picked.add(each.derivation().identity()));
-                }
-            }
+
+            tallies().forEach(tally -> divide(tally, found));
             found.removeIf(each ->
                     each.derivation().computed().isEmpty()
                             || picked.contains(each.derivation().identity()));
@@ -121,19 +156,57 @@ final class ConcurrentUpdates {
         return rivals;
     }
 
+    /** The steps with which both sides begin are shared. Of the others, each pair cancels out. */
+    private void divide(Tally tally, List<Update> found) {
+        List<Update> our = tally.steps(tally.ours());
+        List<Update> their = tally.steps(tally.theirs());
+        if (isOneCommit) {
+            our = our.subList(our.size() - our.size() % 2, our.size());
+        }
+        int both =
+                our.isEmpty() || their.isEmpty() || sign(our.getFirst()) != sign(their.getFirst())
+                        ? 0
+                        : Math.min(our.size(), their.size());
+        shared.addAll(their.subList(0, both));
+        if ((our.size() - both) % 2 + (their.size() - both) % 2 > 0) {
+            tally.ofSides().forEach(found::add);
+        }
+        if (both > 0) {
+            // A side that has picked a merge commit has all that it brought.
+            tally.ofSides()
+                    .filter(Update::isMerge)
+                    .flatMap(merge -> log.broughtBy(merge).stream())
+                    .forEach(each -> picked.add(each.derivation().identity()));
+        }
+    }
+
     /** A commit that writes constants matters only if another one repeats it. */
     private Collection<Tally> tallies() {
         var tallies = new TreeMap<Long, Tally>();
         Predicate<Update> isDerived =
                 each -> each.isRepetition() || !each.derivation().computed().isEmpty();
         count(tallies, isDerived);
-        if (tallies.values().stream().flatMap(Tally::all).anyMatch(Update::isRepetition)) {
+        if (tallies.values().stream().flatMap(Tally::ofSides).anyMatch(Update::isRepetition)) {
             count(
                     tallies,
                     isDerived
                             .negate()
                             .and(each -> tallies.containsKey(each.commit().id().value())));
         }
+        tallies.values().stream()
+                .filter(tally -> !tally.ours().isEmpty() && !tally.theirs().isEmpty())
+                .flatMap(Tally::ofSides)
+                .map(Update::earliest)
+                .min(Comparator.naturalOrder())
+                .ifPresent(since ->
+                        common.apply(since)
+                                .accept(update ->
+                                        Optional.ofNullable(
+                                                        tallies.get(
+                                                                Math.abs(
+                                                                        update.derivation()
+                                                                                .identity())))
+                                                .ifPresent(tally -> tally.common().add(update))));
         return tallies.values();
     }
 
@@ -146,7 +219,11 @@ final class ConcurrentUpdates {
                             Tally tally =
                                     tallies.computeIfAbsent(
                                             Math.abs(update.derivation().identity()),
-                                            _ -> new Tally(new ArrayList<>(), new ArrayList<>()));
+                                            _ ->
+                                                    new Tally(
+                                                            new ArrayList<>(),
+                                                            new ArrayList<>(),
+                                                            new ArrayList<>()));
                             (isOurs ? tally.ours() : tally.theirs()).add(update);
                         }
                     });
@@ -169,10 +246,8 @@ final class ConcurrentUpdates {
     private SeenRefs rows(EntityType type, String property) {
         var rows = new SeenRefs();
         for (Update update : rivals()) {
-            if (update.derivation().computes(property)
-                    || formerName(update, type, property)
-                            .filter(update.derivation()::computes)
-                            .isPresent()) {
+            if (Stream.concat(Stream.of(property), formerNames(update, type, property))
+                    .anyMatch(update.derivation()::computes)) {
                 log.eachRow(
                         update,
                         ref -> {
@@ -185,15 +260,22 @@ final class ConcurrentUpdates {
         return rows;
     }
 
-    private Optional<String> formerName(Update update, EntityType type, String property) {
-        return type.property(property)
-                .filter(_ -> !OpenRow.isOpen(type))
-                .flatMap(now ->
-                        log.context()
-                                .rows(update.commit().schemaVersion())
-                                .schema()
-                                .find(type.number())
-                                .flatMap(then -> then.shape().find(now.number())))
+    /** A conversion gives a property a new number, so it can be any that has lost its own. */
+    private Stream<String> formerNames(Update update, EntityType type, String name) {
+        Optional<EntityType> then =
+                log.context().rows(update.commit().schemaVersion()).schema().find(type.number());
+        if (OpenRow.isOpen(type) || then.isEmpty()) {
+            return Stream.empty();
+        }
+        int number = type.property(name).orElseThrow().number();
+        boolean isConverted =
+                then.get().shape().find(number).isEmpty()
+                        && type.shape().conversions().containsKey(number);
+        return then.get().properties().stream()
+                .filter(each ->
+                        isConverted
+                                ? type.shape().find(each.number()).isEmpty()
+                                : each.number() == number)
                 .map(Property::name);
     }
 

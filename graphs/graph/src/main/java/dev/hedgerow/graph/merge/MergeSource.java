@@ -324,12 +324,11 @@ sealed interface MergeSource {
 
         @Override
         public ConcurrentUpdates updates() {
-            var commits = new UpdateLog(context, target.now(), target.past());
-            VersionVector own = VersionVector.of(target.snapshot(context));
-            return new ConcurrentUpdates(
-                    commits,
-                    updates -> commits.each(own, VersionVector.of(base), updates),
-                    updates -> updates.accept(update));
+            return ConcurrentUpdates.against(
+                    new UpdateLog(context, target.now(), target.past()),
+                    VersionVector.of(target.snapshot(context)),
+                    VersionVector.of(base),
+                    update);
         }
 
         @Override

@@ -9,10 +9,12 @@ import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.OpenRow;
+import dev.hedgerow.schema.Schema;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -38,8 +40,11 @@ final class Sums {
         this.sides = sides;
     }
 
-    /** Whether a row has a property with this policy whose base can differ from the stored one. */
+    /** Whether the base of a row's property can differ from the stored one. */
     boolean moveBaseOf(Ref ref) {
+        if (sides.base().isVirtual() && !Schema.isSystem(type(ref).name()) && canBeDisputed()) {
+            return true;
+        }
         return declared.computeIfAbsent(
                         ref.type(),
                         type ->
@@ -99,12 +104,7 @@ final class Sums {
     }
 
     private @Nullable Object joined(Ref ref, String property, Term base, Term one, Term other) {
-        ConcurrentUpdates updates =
-                ofBases.computeIfAbsent(
-                        List.of(one.states(), other.states()),
-                        _ ->
-                                ConcurrentUpdates.between(
-                                        sides.updates().log(), vector(one), vector(other)));
+        ConcurrentUpdates updates = between(one.states(), other.states());
         Object from = moved(ref, property, base.value(), updates);
         boolean areRivals =
                 !Objects.equals(one.value(), other.value())
@@ -121,16 +121,46 @@ final class Sums {
                         : MergedValue.sum(base, one, other).orElse(JoinedRow.UNSETTLED);
     }
 
+    private ConcurrentUpdates between(List<BranchOverlay> one, List<BranchOverlay> other) {
+        return ofBases.computeIfAbsent(
+                List.of(one, other),
+                _ -> ConcurrentUpdates.between(sides.updates().log(), vector(one), vector(other)));
+    }
+
+    /**
+     * Whether two states of a virtual base have one value of a property, and yet conflict. Each
+     * side can have resolved that in its own way.
+     */
+    boolean isDisputed(Ref ref, String property) {
+        List<BranchOverlay> all = sides.base().states();
+        for (int i = 1; i < all.size(); i++) {
+            ConcurrentUpdates updates = between(all.subList(0, i), all.subList(i, i + 1));
+            Object value =
+                    updates.computes(ref, type(ref), property)
+                            ? value(all.get(i), ref, property)
+                            : null;
+            if (value != null
+                    && all.subList(0, i).stream()
+                            .anyMatch(each -> value.equals(value(each, ref, property)))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean canBeDisputed() {
+        List<BranchOverlay> all = sides.base().states();
+        return IntStream.range(1, all.size())
+                .anyMatch(i -> between(all.subList(0, i), all.subList(i, i + 1)).computesAny());
+    }
+
     private static Term both(Term one, Term other, @Nullable Object value) {
         return new Term(
                 Stream.concat(one.states().stream(), other.states().stream()).toList(), value);
     }
 
-    private static VersionVector vector(Term term) {
-        return term.states().stream()
-                .map(VersionVector::of)
-                .reduce(VersionVector::with)
-                .orElseThrow();
+    private static VersionVector vector(List<BranchOverlay> states) {
+        return states.stream().map(VersionVector::of).reduce(VersionVector::with).orElseThrow();
     }
 
     private EntityType type(Ref ref) {

@@ -286,10 +286,15 @@ final class ThreeWayMerge {
     /** The value of the side that has changed a property, or of its conflict if both have. */
     private @Nullable Object merged(
             RowVersions row, String name, Supplier<Part> part, Versions stored) {
-        Object base =
-                sums.moveBaseOf(row.ref()) && part.get().policy() == MergePolicy.SUM
-                        ? sums.base(row.ref(), name, stored.base())
-                        : stored.base();
+        Object base = stored.base();
+        if (sums.moveBaseOf(row.ref())) {
+            if (part.get().policy() == MergePolicy.SUM) {
+                base = sums.base(row.ref(), name, base);
+            } else if (!Objects.equals(stored.ours(), stored.theirs())
+                    && sums.isDisputed(row.ref(), name)) {
+                base = JoinedRow.UNSETTLED;
+            }
+        }
         if (Objects.equals(base, stored.theirs())) {
             return stored.ours();
         }

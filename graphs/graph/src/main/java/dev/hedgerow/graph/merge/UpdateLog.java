@@ -21,9 +21,11 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -65,6 +67,15 @@ record UpdateLog(GraphContext context, Reader now, Function<CommitTimestamp, Rea
             return new Update(reader, branch, entry, commit.with(Commit.Derivation.NONE), isUndone);
         }
 
+        /**
+         * No commit that makes this update is older, except for a migration, whose identity is a
+         * hash.
+         */
+        CommitTimestamp earliest() {
+            return new CommitTimestamp(
+                    Math.min(commit.id().value(), Math.abs(derivation().identity())) - 1);
+        }
+
         boolean isRepetition() {
             return isUndone || commit.derivation().identity() != 0;
         }
@@ -88,13 +99,24 @@ record UpdateLog(GraphContext context, Reader now, Function<CommitTimestamp, Rea
 
     /** Passes each once. A merge has no computed properties, unless it stands for others. */
     void each(VersionVector state, VersionVector without, Consumer<Update> updates) {
+        each(state.beyond(without), without::of, updates);
+    }
+
+    /** The same for the commits of a state after a timestamp. */
+    void eachSince(VersionVector state, CommitTimestamp after, Consumer<Update> updates) {
+        each(state.upTo(), _ -> after, updates);
+    }
+
+    private void each(
+            Map<Long, CommitTimestamp> logs,
+            LongFunction<CommitTimestamp> after,
+            Consumer<Update> updates) {
         Deque<Range> ranges = new ArrayDeque<>();
-        state.beyond(without)
-                .forEach((branch, upTo) -> {
-                    if (isRetained(branch)) {
-                        ranges.add(new Range(now, branch, without.of(branch), upTo));
-                    }
-                });
+        logs.forEach((branch, upTo) -> {
+            if (upTo.isAfter(after.apply(branch)) && isRetained(branch)) {
+                ranges.add(new Range(now, branch, after.apply(branch), upTo));
+            }
+        });
         while (!ranges.isEmpty()) {
             Range range = ranges.pop();
             var space = new BranchKeys(context.id(), range.branch());
