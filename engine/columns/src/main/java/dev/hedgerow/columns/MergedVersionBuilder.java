@@ -9,6 +9,7 @@ import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest;
+import dev.hedgerow.graph.SpooledChanges;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Deadline;
@@ -18,22 +19,19 @@ import dev.hedgerow.kernel.HeapSize;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.schema.Schema;
-import java.util.EnumSet;
+import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
  * Computes the result of a merge into a version of the target branch. Used by one thread.
  *
- * <p>Changes that fit into the working memory are applied at once. Otherwise the merge is previewed
- * again for each {@link Phase}, and its changes are applied in batches, so that their number has no
- * limit.
+ * <p>Changes that fit into the working memory are applied at once. Otherwise they are applied in
+ * batches, so that their number has no limit. Either way the merge is previewed once.
  */
 final class MergedVersionBuilder {
     /** The changes that are applied at once have at most this share of the heap. */
@@ -52,34 +50,6 @@ final class MergedVersionBuilder {
     private final Clock clock;
     private final Deadline deadline;
     private final ResourceAccount account = ResourceAccount.current();
-
-    private final Map<EntityKey, Change> held = new LinkedHashMap<>();
-    private final Set<Phase> phases = EnumSet.noneOf(Phase.class);
-    private long heldBytes;
-    private boolean isLarge;
-
-    /** In this order, no relationship ever lacks an end. */
-    private enum Phase {
-        DELETED_RELATIONSHIPS,
-        NODES,
-        RELATIONSHIPS;
-
-        static Phase of(Change change) {
-            if (change instanceof Change.OfNode) {
-                return NODES;
-            }
-            return change.kind() == Change.Kind.DELETED ? DELETED_RELATIONSHIPS : RELATIONSHIPS;
-        }
-    }
-
-    /** The source has got another commit, so the visited changes are not those that were wanted. */
-    private static final class SourceMoved extends RuntimeException {
-        private static final long serialVersionUID = 1;
-
-        SourceMoved() {
-            super("moved", null, false, false);
-        }
-    }
 
     MergedVersionBuilder(
             VersionReader reader, Graph graph, GraphVersion base, Clock clock, Deadline deadline) {
@@ -100,10 +70,13 @@ final class MergedVersionBuilder {
                         ? request.part(Optional.of(MergeRequest.Part.upTo(from)))
                         : request;
         for (MergeRequest each : List.of(request, pinned)) {
-            try {
-                return attempt(each, from);
-            } catch (SourceMoved _) {
-                release();
+            try (var changes = new SpooledChanges(graph)) {
+                MergePreview preview =
+                        graph.previewMerge(each, changes.page(QUERIES), base.commit());
+                // Otherwise the source has got another commit.
+                if (preview.from().equals(from)) {
+                    return applied(each, preview, changes);
+                }
             }
         }
         throw HedgerowException.of(
@@ -111,22 +84,23 @@ final class MergedVersionBuilder {
                 "'%s' changed while the result was computed. Try again.".formatted(request.from()));
     }
 
-    private MergedVersion attempt(MergeRequest request, CommitTimestamp from) {
-        MergePreview preview = visit(request, from, this::hold);
-        long bytes = heldBytes;
+    private MergedVersion applied(
+            MergeRequest request, MergePreview preview, SpooledChanges spooled) {
+        Iterator<Change> changes = spooled.ordered(preview.schema());
+        long bytes = spooled.heapBytes();
         Tables tables;
-        if (isLarge) {
+        if (reserve(bytes)) {
+            tables = migrated(preview, ChunkTarget.charging(account));
+            tables = tables.with(attached(tables, changes), this::checkpoint);
+        } else {
             tables =
                     reader.applyPrivately(
                             graph,
                             chunks -> migrated(preview, chunks),
-                            batches -> apply(request, from, batches));
+                            batches -> apply(changes, batches));
             // Keys stay in memory.
             account.reserve(Math.max(0, tables.bytes() - base.tables().bytes()));
             bytes = tables.bytes();
-        } else {
-            tables = migrated(preview, ChunkTarget.charging(account));
-            tables = tables.with(attached(tables), this::checkDeadline);
         }
         return new MergedVersion(
                 base,
@@ -135,32 +109,8 @@ final class MergedVersionBuilder {
                 bytes + preview.metadataBytes() + HeapSize.of(request.resolutions()));
     }
 
-    private MergePreview visit(
-            MergeRequest request, CommitTimestamp from, Consumer<Change> visitor) {
-        var page = MergePreview.Page.visitingStored(QUERIES, visitor);
-        MergePreview preview = graph.previewMerge(request, page, base.commit());
-        if (!preview.from().equals(from)) {
-            throw new SourceMoved();
-        }
-        return preview;
-    }
-
-    private void hold(Change change) {
-        phases.add(Phase.of(change));
-        if (isLarge) {
-            return;
-        }
-        Change kept = change.withoutBefore();
-        if (reserve(kept.heapBytes())) {
-            held.put(change.key(), kept);
-        } else {
-            isLarge = true;
-            release();
-        }
-    }
-
     private boolean reserve(long bytes) {
-        if (heldBytes + bytes > HeapBudget.heap() / HEAP_SHARE) {
+        if (bytes > HeapBudget.heap() / HEAP_SHARE) {
             return false;
         }
         try {
@@ -171,14 +121,7 @@ final class MergedVersionBuilder {
             }
             return false;
         }
-        heldBytes += bytes;
         return true;
-    }
-
-    private void release() {
-        held.clear();
-        account.release(heldBytes);
-        heldBytes = 0;
     }
 
     private Tables migrated(MergePreview preview, ChunkTarget chunks) {
@@ -187,33 +130,38 @@ final class MergedVersionBuilder {
                 : Layouts.migrated(base.tables(), MergedVersion.unsaved(preview.schema()), chunks);
     }
 
-    private void apply(MergeRequest request, CommitTimestamp from, ChangeBatches batches) {
-        for (Phase phase : phases) {
-            Predicate<EntityKey.NodeKey> exists =
-                    phase == Phase.RELATIONSHIPS ? batches.finish()::contains : _ -> true;
-            var _ =
-                    visit(
-                            request,
-                            from,
-                            change -> {
-                                checkDeadline();
-                                if (Phase.of(change) == phase && isAttached(change, exists)) {
-                                    var _ = batches.add(change.withoutBefore());
-                                }
-                            });
+    private void apply(Iterator<Change> changes, ChangeBatches batches) {
+        Tables withNodes = null;
+        while (changes.hasNext()) {
+            checkpoint();
+            Change change = changes.next();
+            if (withNodes == null && isNewEdge(change)) {
+                withNodes = batches.finish();
+            }
+            if (withNodes == null || isAttached(change, withNodes::contains)) {
+                var _ = batches.add(change);
+            }
         }
     }
 
-    private List<Change> attached(Tables tables) {
+    private static List<Change> attached(Tables tables, Iterator<Change> changes) {
         Map<EntityKey, Boolean> nodes = new HashMap<>();
-        for (Change change : held.values()) {
+        Predicate<EntityKey.NodeKey> exists =
+                key -> nodes.computeIfAbsent(key, _ -> tables.contains(key));
+        var attached = new ArrayList<Change>();
+        changes.forEachRemaining(change -> {
             if (change instanceof Change.OfNode node) {
                 nodes.put(node.key(), node.after().isPresent());
             }
-        }
-        Predicate<EntityKey.NodeKey> exists =
-                key -> nodes.computeIfAbsent(key, _ -> tables.contains(key));
-        return held.values().stream().filter(change -> isAttached(change, exists)).toList();
+            if (isAttached(change, exists)) {
+                attached.add(change);
+            }
+        });
+        return attached;
+    }
+
+    private static boolean isNewEdge(Change change) {
+        return change instanceof Change.OfEdge && change.kind() == Change.Kind.INSERTED;
     }
 
     /**
@@ -221,15 +169,16 @@ final class MergedVersionBuilder {
      * one, and the merge would be refused.
      */
     private static boolean isAttached(Change change, Predicate<EntityKey.NodeKey> exists) {
-        if (!(change instanceof Change.OfEdge inserted) || change.kind() != Change.Kind.INSERTED) {
+        if (!isNewEdge(change)) {
             return true;
         }
-        Edge edge = inserted.after().orElseThrow();
+        Edge edge = ((Change.OfEdge) change).after().orElseThrow();
         return exists.test(new EntityKey.NodeKey(edge.type().from().name(), edge.from()))
                 && exists.test(new EntityKey.NodeKey(edge.type().to().name(), edge.to()));
     }
 
-    private void checkDeadline() {
+    private void checkpoint() {
+        account.checkpoint();
         if (deadline.passed(clock)) {
             throw HedgerowException.of(
                     Failure.DEADLINE_EXCEEDED, "Timed out computing the merge. Try again.");

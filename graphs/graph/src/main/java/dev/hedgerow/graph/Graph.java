@@ -53,7 +53,7 @@ import org.jspecify.annotations.Nullable;
  * create. Each method that can commit takes a {@link CommitPolicy}.
  */
 public final class Graph {
-    private final GraphContext graphContext;
+    final GraphContext graphContext;
     private final CatalogEntry entry;
     private final Writer writer;
     private final Loader loader;

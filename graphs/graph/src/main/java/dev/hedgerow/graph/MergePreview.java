@@ -10,7 +10,6 @@ import dev.hedgerow.schema.SchemaStep;
 import dev.hedgerow.store.Key;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -150,19 +149,6 @@ public record MergePreview(
                     Optional.empty(),
                     Optional.of(visitor),
                     true,
-                    Optional.empty(),
-                    false,
-                    false);
-        }
-
-        /** Lists some stored changes, and passes all to a visitor, which can get a change twice. */
-        public static Page visitingStored(Difference.Selection listed, Consumer<Change> visitor) {
-            return new Page(
-                    listed,
-                    0,
-                    Optional.empty(),
-                    Optional.of((_, change, _) -> visitor.accept(change)),
-                    false,
                     Optional.empty(),
                     false,
                     false);

@@ -110,7 +110,7 @@ public final class Engine {
         operations.onFailure(changeRule::cleanUpAfter);
         watchdog = new Watchdog(environment);
         projections = new Projections(queries, settings.workingBytes() / 2, environment);
-        checks = new CheckRunner(this);
+        checks = new CheckRunner(queries);
         merges = new CheckedMerges(this);
     }
 

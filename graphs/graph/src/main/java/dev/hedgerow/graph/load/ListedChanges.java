@@ -38,10 +38,12 @@ public final class ListedChanges implements BulkLoadSink {
 
     private Change change(Change.Kind kind, LoadedRow row, Ref ref) {
         @Nullable Map<Integer, Object> before =
-                branchOverlay
-                        .get(space -> space.row(ref))
-                        .map(entry -> rowMapper.values(ref, entry.value()))
-                        .orElse(null);
+                kind == Change.Kind.INSERTED
+                        ? null
+                        : branchOverlay
+                                .get(space -> space.row(ref))
+                                .map(entry -> rowMapper.values(ref, entry.value()))
+                                .orElse(null);
         var after = kind == Change.Kind.DELETED ? null : row.type().rows().decode(row.row());
         return rowMapper.change(kind, ref, before, after);
     }
