@@ -442,7 +442,8 @@ public final class History {
      *
      * @param message that of the first patch is the message for the review
      * @param changes strict rows: {@code insert}, {@code delete}, or {@code update} with the
-     *     changed values. New nodes come before their relationships.
+     *     changed values. In an open graph, {@code labels} and {@code properties} are one value
+     *     each, and replace the stored one. New nodes come before their relationships.
      * @param last false if the commit continues in the next patch
      * @param computed the properties that the commit has computed from their old values, or {@code
      *     *} for all. An equal change of them on another branch is then a conflict. That of its

@@ -13,14 +13,12 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.EntityType;
-import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.Values;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Tuple;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -94,7 +92,7 @@ public final class ClonedGraphs {
 
     /**
      * The strict row of a load that makes a change. An update has only the key and what changes;
-     * empty if nothing does. A row of an open graph that loses a label or property is replaced.
+     * empty if nothing does.
      */
     public static Optional<Row> row(Schema schema, Change change) {
         if (change.kind() != Change.Kind.UPDATED) {
@@ -107,9 +105,6 @@ public final class ClonedGraphs {
                     case Change.OfNode node -> node.after().orElseThrow().type();
                     case Change.OfEdge edge -> edge.after().orElseThrow().type();
                 };
-        if (OpenRow.isOpen(type) && removesSomething(OpenRow.of(before), OpenRow.of(after))) {
-            return Optional.of(RowMapper.row(schema, change));
-        }
         var data = new LinkedHashMap<String, @Nullable Object>();
         for (Property property : type.properties()) {
             Object value = Values.toJson(after.get(property.number()), false);
@@ -134,11 +129,5 @@ public final class ClonedGraphs {
         json.put("data", data);
         return Optional.of(JsonRows.read(whole.place(), json))
                 .filter(_ -> data.size() > type.key().size());
-    }
-
-    /** An update appends labels, so another order counts too. */
-    private static boolean removesSomething(OpenRow before, OpenRow after) {
-        return Collections.indexOfSubList(after.labels(), before.labels()) != 0
-                || !after.properties().keySet().containsAll(before.properties().keySet());
     }
 }

@@ -58,6 +58,7 @@ public final class Clones implements Feature {
         this.reviews = reviews;
         puller = new Puller(core, isManaged);
         core.staleness().add(new ClonePart(core));
+        core.engine().merges().addRule(new FinishedBranches(core.store())::checkMerge);
         core.operationResource().addGraphKinds("pull", "push", "receive-push");
     }
 

@@ -248,6 +248,10 @@ final class Puller {
             } else {
                 catchUp(pull, remote, from);
             }
+            if (remote instanceof ServerRemote origin
+                    && !pull.checkpoint().commit().equals(from.commit())) {
+                notes.addAll(new FinishedBranches(core.store()).find(graph, origin));
+            }
             core.store()
                     .transact(tx -> {
                         Checkpoint now = checkpoint(tx, graph);

@@ -269,7 +269,8 @@ final class Push {
                                         attempt.base(),
                                         attempt.commit(),
                                         new Untrusted(copy).commit(),
-                                        received.review()));
+                                        received.review(),
+                                        Optional.empty()));
         store(round.or(() -> last), Optional.empty());
         if (round.isEmpty()) {
             throw cannot(

@@ -52,9 +52,18 @@ record PushedBranch(
      * A push that has reached its review.
      *
      * @param copy the origin's commit with the rows of {@code commit}
+     * @param merged present once a pull has found the review merged
      */
     record Round(
-            CommitTimestamp base, CommitTimestamp commit, CommitTimestamp copy, String review) {}
+            CommitTimestamp base,
+            CommitTimestamp commit,
+            CommitTimestamp copy,
+            String review,
+            Optional<Boolean> merged) {
+        Round asMerged() {
+            return new Round(base, commit, copy, review, Optional.of(true));
+        }
+    }
 
     PushedBranch with(Optional<Round> round, Optional<Attempt> attempt) {
         return new PushedBranch(branch, sources, graphId, name, round, attempt);

@@ -144,6 +144,10 @@ final class ServerRemote implements Remote {
                                 advice));
     }
 
+    boolean isMerged(String review) {
+        return get("reviews/" + review).get("state").word().equals("merged");
+    }
+
     /** The page of a review in the origin's console. */
     String link(String review) {
         return base.replaceFirst("/v1/graphs/", "/g/") + "reviews/" + review;

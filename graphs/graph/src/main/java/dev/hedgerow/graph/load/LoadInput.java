@@ -104,6 +104,9 @@ final class LoadInput implements AutoCloseable {
                         request.actor(),
                         request.mapsIds());
         validator = new RowValidator(rowMapper, ids, Optional.of(request.mode()), VIOLATIONS_MAX);
+        if (request.mapsIds().ofClone()) {
+            validator.takeWholeValues();
+        }
         sorter =
                 new LoadSorter(
                         rowMapper.schema(),

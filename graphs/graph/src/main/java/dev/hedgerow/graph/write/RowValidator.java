@@ -60,6 +60,7 @@ public final class RowValidator {
     private final Violations violations;
     private final List<TypedRow> typed = new ArrayList<>();
     private final UnreadRows unread = new UnreadRows();
+    private boolean hasWholeValues;
     private boolean taken;
     private long bytes;
 
@@ -75,6 +76,14 @@ public final class RowValidator {
                 mode.isPresent()
                         ? new LoadViolations(violationsMax)
                         : new Violations(violationsMax);
+    }
+
+    /**
+     * Lets the labels and the properties that a row of an open graph gives replace the stored ones,
+     * as the format of a push defines it. Otherwise it is an {@link OpenPatch}.
+     */
+    public void takeWholeValues() {
+        hasWholeValues = true;
     }
 
     /** The estimated size of the rows in a transaction. */
@@ -353,7 +362,8 @@ public final class RowValidator {
     }
 
     private boolean isPatch(RowOperation op, EntityType type) {
-        return OpenRow.isOpen(type)
+        return !hasWholeValues
+                && OpenRow.isOpen(type)
                 && (op == RowOperation.DEFAULT
                         ? mode.orElse(LoadRequest.Mode.MERGE) == LoadRequest.Mode.MERGE
                         : op == RowOperation.MERGE || op == RowOperation.UPDATE);

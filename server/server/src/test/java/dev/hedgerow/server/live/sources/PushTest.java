@@ -121,6 +121,62 @@ final class PushTest {
                         seen.json().at("/effect/resolutions")));
     }
 
+    @Test
+    void pushRemovesTheLabelsAndPropertiesThatItsUpdatesOmit() {
+        ClonePair pair = cloned(Kind.OPEN);
+        pair.write("CREATE (:Box:Old {k: 90, n: 1})-[:Holds {w: 1, v: 2}]->(:Box {k: 91})");
+        var _ = pair.pulled();
+        pair.branch("less", "MATCH (a:Old)-[r]->() REMOVE a:Old, a.n, r.w");
+
+        ok(merge(pair, ok(pair.push("less", Map.of())).text("review")));
+
+        var _ = pair.pulled();
+        assertThat(pair.rows("main", "MATCH (a)-[r:Holds]->() RETURN labels(a), keys(a), keys(r)"))
+                .isEqualTo("[[[\"Box\"],[\"k\"],[\"v\"]]]");
+    }
+
+    @Test
+    void pushPassesTheChecksOfMainAndOfItsProtectedBranch() {
+        ClonePair pair = cloned(Kind.TYPED);
+        var check = Map.of("kind", "check", "cypher", "MATCH (i:Item) WHERE i.n < 0 RETURN i");
+        ok(origin.ask(origin.token(), "PUT", pair.path("/stored-queries/stock"), check));
+        var _ = pair.pulled();
+        pair.branch("sale", "CREATE (:Item {k: 90, n: -1})");
+
+        Answer merged = merge(pair, ok(pair.push("sale", Map.of())).text("review"));
+        assertThat(merged.code()).isEqualTo("check_failed");
+
+        ok(
+                origin.ask(
+                        origin.token(),
+                        "PUT",
+                        pair.path("/branches/sale"),
+                        Map.of("protected", true)));
+        ok(pair.query("sale", "CREATE (:Item {k: 91, n: -2})"));
+        Answer pushed = pair.push("sale", Map.of());
+
+        assertThat(pushed.body()).contains("fails stock");
+        assertThat(rows(origin, pair.name(), "sale").toString())
+                .contains("90")
+                .doesNotContain("91");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"TYPED", "OPEN"})
+    void finishedBranchDoesNotGetItsRowsAgainFromMain(Kind kind) {
+        ClonePair pair = cloned(kind);
+        pair.branch("mia/a", "CREATE (:Note {text: 'mine'})");
+        String review = ok(pair.push("mia/a", as("mia"))).text("review");
+        ok(merge(pair, review));
+        var _ = pair.pulled();
+
+        Answer merged = local.post(pair.path("/merge"), Map.of("from", "main", "into", "mia/a"));
+
+        assertThat(pair.rows("mia/a", "MATCH (n:Note {text: 'mine'}) RETURN count(n)"))
+                .isEqualTo("[[1]]");
+        assertThat(merged.body()).contains("wrong_state", "Continue on a new branch");
+    }
+
     @ParameterizedTest
     @EnumSource(names = {"TYPED", "OPEN"})
     void pushSaysWhichValuesWereComputed(Kind kind) {
