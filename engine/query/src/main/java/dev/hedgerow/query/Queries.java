@@ -73,7 +73,8 @@ public final class Queries {
 
     public static final String VECTORS = EmbedOperation.TARGET;
 
-    private static final Duration PREVIEW_MAX = Duration.ofMinutes(15);
+    /** The time limit of a dry run. */
+    public static final Duration PREVIEW_MAX = Duration.ofMinutes(15);
 
     private final Graphs graphs;
     private final Operations operations;
@@ -439,6 +440,21 @@ public final class Queries {
                                         account),
                 before,
                 after);
+    }
+
+    /**
+     * Rejects a check with a part that the schema of the second version makes impossible. Such a
+     * check would pass for ever.
+     *
+     * @throws HedgerowException CYPHER_INVALID
+     */
+    public void requirePossible(Graph graph, Comparison.Versions versions, QueryRequest check) {
+        executor.requirePossible(graph, versions.to(), check);
+    }
+
+    /** The same for a view. */
+    public void requirePossible(Graph graph, ViewAddress at, QueryRequest check) {
+        executor.requirePossible(graph, at, check);
     }
 
     /** Whether a query has rows on the second version. The query stops early once it has a row. */

@@ -6,6 +6,7 @@ import dev.hedgerow.columns.MergedVersion;
 import dev.hedgerow.cypher.Cancellation;
 import dev.hedgerow.cypher.Cypher;
 import dev.hedgerow.cypher.GraphData;
+import dev.hedgerow.cypher.Notification;
 import dev.hedgerow.cypher.PreparedQuery;
 import dev.hedgerow.cypher.QueryLimits;
 import dev.hedgerow.cypher.RowSink;
@@ -376,6 +377,25 @@ final class QueryExecutor {
 
     PreparedQuery prepare(Graph graph, ViewAddress at, QueryRequest request) {
         return admitted(call(graph, at, request), call -> prepare(call, version(call, at)));
+    }
+
+    void requirePossible(Graph graph, ViewAddress at, QueryRequest check) {
+        GraphVersion version = admitted(call(graph, at, check), call -> version(call, at));
+        requirePossible(graph, version, check);
+    }
+
+    void requirePossible(Graph graph, GraphVersion version, QueryRequest request) {
+        var at = new ViewAddress.AtCommit(version.commit());
+        PreparedQuery query = admitted(call(graph, at, request), call -> prepare(call, version));
+        for (Notification each :
+                query.warnings(version.data().vocabulary(), request.parameters())) {
+            if (each.kind() == Notification.Kind.IMPOSSIBLE) {
+                throw HedgerowException.of(
+                        Failure.CYPHER_INVALID,
+                        "%d:%d: %s Correct the check, because this part ignores the data."
+                                .formatted(each.line(), each.column(), each.message()));
+            }
+        }
     }
 
     PlanCache plans() {

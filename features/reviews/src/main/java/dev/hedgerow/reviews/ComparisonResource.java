@@ -22,7 +22,6 @@ import dev.hedgerow.core.route.Route;
 import dev.hedgerow.core.row.RowResource;
 import dev.hedgerow.core.stored.StoredQueryResource;
 import dev.hedgerow.cypher.Cypher;
-import dev.hedgerow.database.host.CheckRunner;
 import dev.hedgerow.database.host.GraphQueries;
 import dev.hedgerow.database.host.SavedQuery;
 import dev.hedgerow.database.host.SavedQuery.Kind;
@@ -34,6 +33,7 @@ import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.query.Comparison.Versions;
+import dev.hedgerow.query.Queries;
 import dev.hedgerow.query.QueryRequest;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -100,13 +100,7 @@ record ComparisonResource(Core core, ReviewResource reviews) {
                 core.cypher().checkResult(principal, graph, versions);
                 Comparison line;
                 try {
-                    var result =
-                            core.queries()
-                                    .compare(
-                                            graph,
-                                            versions,
-                                            query.request(principal.account()),
-                                            limit);
+                    var result = run(principal, graph, versions, query, limit);
                     line = view(versions, query, result, form, graph);
                 } catch (HedgerowException e) {
                     line = line(versions, query, List.of(), Optional.of(e));
@@ -115,6 +109,16 @@ record ComparisonResource(Core core, ReviewResource reviews) {
                 lines.flush();
             }
         });
+    }
+
+    private dev.hedgerow.query.Comparison run(
+            Principal principal, Graph graph, Versions versions, SavedQuery query, int limit) {
+        var result =
+                core.queries().compare(graph, versions, query.request(principal.account()), limit);
+        if (query.kind() == SavedQuery.Kind.CHECK && result.toRows() == 0) {
+            core.queries().requirePossible(graph, versions, query.request(principal.account()));
+        }
+        return result;
     }
 
     private static CellViews.Form form(CompareRequest request) {
@@ -157,7 +161,7 @@ record ComparisonResource(Core core, ReviewResource reviews) {
         return core.preview(
                 principal,
                 graph,
-                () -> core.queries().versions(graph, from, merge, CheckRunner.MERGE_TIMEOUT));
+                () -> core.queries().versions(graph, from, merge, Queries.PREVIEW_MAX));
     }
 
     /**

@@ -5,6 +5,8 @@ import dev.hedgerow.columns.SchemaRules;
 import dev.hedgerow.cypher.Dbms;
 import dev.hedgerow.database.host.SavedQuery.Kind;
 import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.CarriedMigrations;
+import dev.hedgerow.graph.CommitPolicy;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest;
@@ -38,17 +40,15 @@ import java.util.stream.Stream;
 
 /** Runs the checks of a graph on a state that is about to be merged or released. */
 public final class CheckRunner {
-    /** For the result of a merge, which takes longer than a query if it is large. */
-    public static final Duration MERGE_TIMEOUT = Duration.ofMinutes(5);
+    /** A time limit would limit the size of a merge, so only a cancellation ends its preview. */
+    private static final Duration UNLIMITED = Duration.ofDays(36_500);
 
     private static final String WORD = "[\\p{L}\\p{N}_]";
 
-    private final Engine engine;
     private final Queries queries;
 
-    CheckRunner(Engine engine) {
-        this.engine = engine;
-        this.queries = engine.queries();
+    CheckRunner(Queries queries) {
+        this.queries = queries;
     }
 
     /**
@@ -59,8 +59,24 @@ public final class CheckRunner {
     public record Checked(
             CommitTimestamp from, CommitTimestamp into, CheckResult result, boolean isFinal) {}
 
-    /** Runs the checks of the target branch on the result of a merge of the newest commits. */
+    /**
+     * Runs the checks of the target branch on the result of a merge of the newest commits. A
+     * migration that has missed rows of the target fails like a check.
+     */
     public Checked check(Origin origin, String account, Graph graph, MergeRequest merge) {
+        Checked stored = storedChecks(origin, account, graph, merge);
+        var failed = new ArrayList<>(stored.result().failed());
+        for (String file : new CarriedMigrations(graph, merge).stale(stored.into())) {
+            failed.add(
+                    "migration %s (it has missed newer rows of %s: apply it on a new branch)"
+                            .formatted(file, merge.into()));
+        }
+        var result =
+                new CheckResult(failed, stored.result().notRun(), stored.result().isTransient());
+        return new Checked(stored.from(), stored.into(), result, stored.isFinal());
+    }
+
+    private Checked storedChecks(Origin origin, String account, Graph graph, MergeRequest merge) {
         CommitTimestamp into = graph.head(merge.into());
         CommitTimestamp from = graph.sourceCommit(merge);
         List<SavedQuery> all = GraphQueries.all(graph, into);
@@ -68,8 +84,10 @@ public final class CheckRunner {
             return new Checked(from, into, CheckResult.PASSED, false);
         }
         try {
-            return engine.preview(
-                    origin, account, graph, () -> onResult(origin.actor(), account, graph, merge));
+            return queries.run(
+                    new Queries.Task(origin, account, graph.id(), "check", false),
+                    CommitPolicy.READ_ONLY,
+                    _ -> onResult(origin.actor(), account, graph, merge));
         } catch (HedgerowException e) {
             if (e.failure() != Failure.LIMIT_EXCEEDED) {
                 throw e;
@@ -80,8 +98,7 @@ public final class CheckRunner {
     }
 
     private Checked onResult(String actor, String account, Graph graph, MergeRequest merge) {
-        Comparison.Versions versions =
-                queries.versions(graph, Optional.empty(), merge, MERGE_TIMEOUT);
+        Comparison.Versions versions = queries.versions(graph, Optional.empty(), merge, UNLIMITED);
         MergePreview merged = versions.merge().orElseThrow();
         return new Checked(
                 merged.from(),
@@ -140,6 +157,7 @@ public final class CheckRunner {
                     notRun.put(
                             check.name(), "It reads vectors that are not computed yet: try again");
                 } else if (!queries.hasRows(graph, versions, check.request(account).from(dbms))) {
+                    queries.requirePossible(graph, versions, check.request(account));
                     continue;
                 }
             } catch (HedgerowException e) {

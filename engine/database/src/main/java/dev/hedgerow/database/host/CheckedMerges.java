@@ -1,6 +1,7 @@
 package dev.hedgerow.database.host;
 
 import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.CarriedMigrations;
 import dev.hedgerow.graph.CommitPolicy;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
@@ -14,6 +15,8 @@ import dev.hedgerow.operations.Origin;
 import dev.hedgerow.store.Transaction;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
@@ -21,7 +24,8 @@ import java.util.function.Consumer;
  * Merges, cherry-picks and reverts of one commit. Into main or a protected branch, they commit
  * exactly the result that the checks of that branch have seen, and start again if it has moved.
  *
- * <p>A branch without checks can get other commits meanwhile, unless they add a check.
+ * <p>A branch without checks can get other commits meanwhile, unless they add a check, or the merge
+ * brings a migration.
  */
 public final class CheckedMerges {
     /** How often a merge starts again after commits on its branches. */
@@ -36,8 +40,15 @@ public final class CheckedMerges {
     /** Checked merges into one branch would make each other start again. */
     private final KeyedLock<List<Object>> queues = new KeyedLock<>();
 
+    private final List<BiConsumer<Graph, MergeRequest>> rules = new CopyOnWriteArrayList<>();
+
     CheckedMerges(Engine engine) {
         this.engine = engine;
+    }
+
+    /** Adds the rule of a feature, which throws to refuse a merge before it begins. */
+    public void addRule(BiConsumer<Graph, MergeRequest> rule) {
+        rules.add(rule);
     }
 
     /** Decides about a merge whose checks have failed. */
@@ -97,6 +108,7 @@ public final class CheckedMerges {
             MergeRequest request,
             Gate gate,
             MergeRequest.Progress progress) {
+        rules.forEach(rule -> rule.accept(graph, request));
         BiFunction<Consumer<Transaction>, MergeRequest, MergeOutcome> commit =
                 (condition, merge) ->
                         engine.mergeUnchecked(
@@ -106,7 +118,7 @@ public final class CheckedMerges {
                 && graph.findBranch(into).filter(each -> each.rules().isProtected()).isEmpty()) {
             return commit.apply(_ -> {}, request);
         }
-        if (!hasChecks(graph, into)) {
+        if (!hasChecks(graph, into) && new CarriedMigrations(graph, request).isEmpty()) {
             try {
                 return commit.apply(tx -> requireNoChecks(tx, graph, into), request);
             } catch (Unchecked _) {

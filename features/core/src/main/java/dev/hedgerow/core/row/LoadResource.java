@@ -26,8 +26,11 @@ import dev.hedgerow.files.RowSource;
 import dev.hedgerow.files.Times;
 import dev.hedgerow.graph.CommitPolicy;
 import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.LoadRequest;
+import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.WriteOutcome;
+import dev.hedgerow.kernel.AppliedMigration;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.query.Queries;
@@ -127,6 +130,11 @@ public final class LoadResource {
             return Optional.empty();
         }
 
+        /** The migration records of its export, if it has exactly one. */
+        default List<AppliedMigration> migrations() {
+            return List.of();
+        }
+
         @Override
         void close();
     }
@@ -166,8 +174,51 @@ public final class LoadResource {
                         false);
         boolean preview = inputs.field("dryRun").map(LoadResource::bool).orElse(request.dryRun());
         WriteResult result =
-                preview ? preview(principal, graph, load) : load(principal, graph, load);
+                preview
+                        ? preview(principal, graph, load)
+                        : loadMigrated(principal, graph, load, inputs.migrations());
         return result.withRead(events.rowsRead()).withWarning(events.warning());
+    }
+
+    /**
+     * The rows of an export have passed its migrations. So if they become all rows of a branch, it
+     * gets the records too, or {@code apply} would run the migrations on them again.
+     */
+    private WriteResult loadMigrated(
+            Principal principal, String graph, Load load, List<AppliedMigration> records) {
+        if (records.isEmpty()) {
+            return load(principal, graph, load);
+        }
+        Graph open = authorizer.commit(principal, LOAD_ROWS, graph, load.branch());
+        if (!isEmptyAndBehind(open, load.branch(), records)) {
+            return load(principal, graph, load);
+        }
+        var _ =
+                authorizer.change(
+                        principal, Privilege.SCHEMA, "record a migration", graph, load.branch());
+        WriteResult result = load(principal, graph, load);
+        open.replaceMigrations(
+                authorizer.guard(principal, open, load.branch()).ofRows(),
+                load.branch(),
+                records,
+                principal.actor());
+        return result;
+    }
+
+    private static boolean isEmptyAndBehind(
+            Graph graph, String branch, List<AppliedMigration> records) {
+        try (GraphView view = graph.view(new ViewAddress.Head(branch))) {
+            List<String> own = view.migrations().stream().map(AppliedMigration::checksum).toList();
+            return own.size() < records.size()
+                    && own.equals(
+                            records.stream()
+                                    .limit(own.size())
+                                    .map(AppliedMigration::checksum)
+                                    .toList())
+                    && view.schema().nodes().stream()
+                            .allMatch(
+                                    type -> Schema.isSystem(type.name()) || view.count(type) == 0);
+        }
     }
 
     private List<RowSource> zoned(
@@ -447,6 +498,7 @@ public final class LoadResource {
         private final Map<String, String> keys = new LinkedHashMap<>();
         private final boolean hasLabels;
         private final Times times;
+        private List<AppliedMigration> migrations = List.of();
 
         FormInputs(Form form, boolean isOpen) {
             this.form = form;
@@ -490,11 +542,19 @@ public final class LoadResource {
                 throw HedgerowException.ofFile(
                         e, "Cannot read the uploaded export's " + Manifest.FILE);
             }
+            if (form.fields("export").size() == 1) {
+                migrations = manifest.migrations();
+            }
             sources.addAll(
                     new ExportReader(
                                     manifest,
                                     each -> file(folder + "/" + each.name()).onDisk().get())
                             .sources());
+        }
+
+        @Override
+        public List<AppliedMigration> migrations() {
+            return migrations;
         }
 
         private void addKey(String text) {

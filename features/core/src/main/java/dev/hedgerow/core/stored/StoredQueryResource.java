@@ -197,6 +197,10 @@ public final class StoredQueryResource {
                             .formatted(principal.actor(), at),
                     Reason.ACTOR.with(principal.actor()));
         }
+        if (query.kind() == SavedQuery.Kind.CHECK
+                && request.body().parameters().orElse(Map.of()).isEmpty()) {
+            core.queries().requirePossible(open, at, query.request(principal.account()));
+        }
         // A grant for a name is one for the text on main.
         Principal runner =
                 definitions.equals(ViewAddress.MAIN) ? principal.running(name) : principal;

@@ -1,11 +1,13 @@
 package dev.hedgerow.graph.merge;
 
 import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.Segment;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.branch.VersionVector;
 import dev.hedgerow.graph.storage.BranchKeys;
+import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.BranchSnapshot;
 import dev.hedgerow.graph.storage.CommitCodec;
@@ -14,6 +16,7 @@ import dev.hedgerow.graph.storage.Layer;
 import dev.hedgerow.graph.storage.RetainedBranches;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.schema.Schema;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
 import java.util.ArrayDeque;
@@ -105,11 +108,30 @@ public final class MissingCommits {
         }
     }
 
+    /** Whether one of the commits has written nodes or relationships. */
+    public static boolean anyWithRows(BranchOverlay in, BranchOverlay of, GraphId graph) {
+        return count(
+                        graph,
+                        in,
+                        of,
+                        true,
+                        entry -> {
+                            Commit commit = CommitCodec.decode("", entry);
+                            // The commits that a merge has brought count by themselves.
+                            return commit.mergeParent().isEmpty()
+                                    && commit.counts().byType().keySet().stream()
+                                            .anyMatch(type -> !Schema.isSystem(type));
+                        },
+                        1)
+                > 0;
+    }
+
     private static boolean isDeleted(Reader now, GraphId graph, long number) {
         return RetainedBranches.detached(now, graph, number).isPresent();
     }
 
-    private static ViewAddress source(MergeRequest merge) {
+    /** The state of its source that a merge of a branch brings. */
+    public static ViewAddress source(MergeRequest merge) {
         return merge.part()
                 .<ViewAddress>map(part -> new ViewAddress.AtTimestamp(merge.from(), part.upTo()))
                 .orElse(new ViewAddress.Head(merge.from()));
@@ -180,26 +202,36 @@ public final class MissingCommits {
             int max) {
         try (var one = BranchSnapshot.open(graphContext, new ViewAddress.Head(in));
                 var other = BranchSnapshot.open(graphContext, new ViewAddress.Head(of))) {
-            VersionVector known = VersionVector.of(one.layers());
-            Layer top = other.layers().top();
-            int count = 0;
-            Map<Long, CommitTimestamp> tips =
-                    withMerged
-                            ? VersionVector.of(other.layers()).beyond(known)
-                            : VersionVector.of(other.layers()).above(known).stream()
-                                    .collect(Collectors.toMap(Segment::branch, Segment::upTo));
-            for (var branch : tips.entrySet()) {
-                CommitTimestamp last = known.of(branch.getKey());
-                if (count < max && branch.getValue().isAfter(last)) {
-                    var space = new BranchKeys(graphContext.id(), branch.getKey());
-                    KeyRange log = between(space, last, branch.getValue());
-                    for (var entries = top.reader().stream(log).iterator();
-                            count < max && entries.hasNext(); ) {
-                        count += counts.test(entries.next()) ? 1 : 0;
-                    }
+            return count(graphContext.id(), one.layers(), other.layers(), withMerged, counts, max);
+        }
+    }
+
+    private static int count(
+            GraphId graph,
+            BranchOverlay in,
+            BranchOverlay of,
+            boolean withMerged,
+            Predicate<Reader.Entry> counts,
+            int max) {
+        VersionVector known = VersionVector.of(in);
+        Layer top = of.top();
+        int count = 0;
+        Map<Long, CommitTimestamp> tips =
+                withMerged
+                        ? VersionVector.of(of).beyond(known)
+                        : VersionVector.of(of).above(known).stream()
+                                .collect(Collectors.toMap(Segment::branch, Segment::upTo));
+        for (var branch : tips.entrySet()) {
+            CommitTimestamp last = known.of(branch.getKey());
+            if (count < max && branch.getValue().isAfter(last)) {
+                var space = new BranchKeys(graph, branch.getKey());
+                KeyRange log = between(space, last, branch.getValue());
+                for (var entries = top.reader().stream(log).iterator();
+                        count < max && entries.hasNext(); ) {
+                    count += counts.test(entries.next()) ? 1 : 0;
                 }
             }
-            return count;
         }
+        return count;
     }
 }

@@ -6,6 +6,7 @@ import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.Migration;
 import dev.hedgerow.graph.storage.CommitCodec.ChangedKey;
 import dev.hedgerow.kernel.AppliedMigration;
+import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
@@ -15,6 +16,7 @@ import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Tuple;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,6 +42,17 @@ public final class MigrationRecords {
         var all = new ArrayList<Migration>();
         for (Reader.Entry row : state.scan(space -> space.rows(Schema.MIGRATION))) {
             all.add(decode(GraphKeys.node(row.key()), CODEC.decode(row.value())));
+        }
+        return all;
+    }
+
+    /** The same with the commits that wrote their records. */
+    public static Map<Migration, CommitTimestamp> commits(BranchOverlay state) {
+        var all = new LinkedHashMap<Migration, CommitTimestamp>();
+        for (Reader.Entry row : state.scan(space -> space.rows(Schema.MIGRATION))) {
+            all.put(
+                    decode(GraphKeys.node(row.key()), CODEC.decode(row.value())),
+                    TypeRowCodec.version(row));
         }
         return all;
     }

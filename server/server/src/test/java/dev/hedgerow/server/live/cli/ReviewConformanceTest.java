@@ -258,7 +258,11 @@ final class ReviewConformanceTest {
                                 .body())
                 .contains("has no rows");
 
-        run("review", end, graph, "1");
+        if (end.equals("merge")) {
+            run("review", end, graph, "1", "--reason", "The migration reads no price");
+        } else {
+            run("review", end, graph, "1");
+        }
         run("query", graph + "@next", "CREATE (:Tea {name: 'Later'})");
         run("query", graph, "MATCH (t:Tea) SET t.price = 4");
         assertShown(graph, EVERYTHING);

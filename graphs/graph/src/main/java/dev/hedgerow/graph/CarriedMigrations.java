@@ -1,0 +1,87 @@
+package dev.hedgerow.graph;
+
+import dev.hedgerow.graph.merge.MissingCommits;
+import dev.hedgerow.graph.storage.BranchSnapshot;
+import dev.hedgerow.graph.storage.MigrationRecords;
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The Cypher migrations whose records a merge or cherry-pick brings into its target. There they
+ * count as applied, also to the rows that they have never seen.
+ */
+public final class CarriedMigrations {
+    private final Graph graph;
+
+    /** The commit of each migration, by its file. */
+    private final Map<String, CommitTimestamp> commits = new LinkedHashMap<>();
+
+    /** Finds none for an unknown branch, which the merge reports. */
+    public CarriedMigrations(Graph graph, MergeRequest merge) {
+        this.graph = graph;
+
+        if (merge.source() == MergeRequest.Source.REVERT) {
+            return;
+        }
+        boolean isPick = merge.source() == MergeRequest.Source.CHERRY_PICK;
+        try (var theirs =
+                open(isPick ? ViewAddress.parse(merge.from()) : MissingCommits.source(merge))) {
+            Map<Migration, CommitTimestamp> records = MigrationRecords.commits(theirs.layers());
+            if (!records.isEmpty()) {
+                graph.migrations(merge.into()).forEach(records::remove);
+            }
+            records.forEach((migration, commit) -> {
+                if (migration.file().endsWith(".cypher")
+                        && (!isPick || commit.equals(theirs.layers().head()))) {
+                    commits.put(migration.file(), commit);
+                }
+            });
+        } catch (HedgerowException e) {
+            if (e.failure().kind() != Failure.Kind.NOT_FOUND) {
+                throw e;
+            }
+        }
+    }
+
+    public boolean isEmpty() {
+        return commits.isEmpty();
+    }
+
+    /** The files of those that ran without some of the writes in a commit of the target. */
+    public List<String> stale(CommitTimestamp target) {
+        return commits.entrySet().stream()
+                .filter(each -> misses(new ViewAddress.AtCommit(each.getValue()), target))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    private boolean misses(ViewAddress migration, CommitTimestamp target) {
+        try (var seen = open(migration);
+                var ours = open(new ViewAddress.AtCommit(target))) {
+            return MissingCommits.anyWithRows(seen.layers(), ours.layers(), graph.id())
+                    && !changesOnlySchema(migration);
+        } catch (HedgerowException e) {
+            if (e.failure() != Failure.HISTORY_GONE) {
+                throw e;
+            }
+            // Nothing shows what it has seen.
+            return true;
+        }
+    }
+
+    /** Such as {@code CREATE INDEX}, which the merge applies to all rows. */
+    private boolean changesOnlySchema(ViewAddress migration) {
+        List<Commit> log = graph.log(migration, Optional.empty(), 2);
+        return log.getFirst().counts().total() == 0
+                && log.getFirst().schemaVersion() != log.getLast().schemaVersion();
+    }
+
+    private BranchSnapshot open(ViewAddress address) {
+        return BranchSnapshot.open(graph.graphContext, address);
+    }
+}
