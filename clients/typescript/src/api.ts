@@ -1121,10 +1121,12 @@ export interface FileChoice {
     header?: boolean;
     /** The order of day and month in dates such as 01/02/2026; by default, this is inferred from other values */
     dateOrder?: "dmy" | "mdy";
-    /** Whether rows that cannot be read are left out and counted */
+    /** Whether rows that cannot be read, or lack their key or an end, are left out and counted */
     skipBadRows?: boolean;
     /** The columns of a CSV file without a header */
     names?: string[];
+    /** Whether the fields that a row of a CSV file lacks are null; by default, such a row is an error */
+    padShortRows?: boolean;
 }
 
 /** A search by property values. */
@@ -2031,7 +2033,7 @@ export interface Patch {
     message: string;
     schema?: string;
     migrations?: AppliedMigration[];
-    /** Strict rows: `insert`, `delete`, or `update` with the changed values. New nodes come before their relationships. */
+    /** Strict rows: `insert`, `delete`, or `update` with the changed values. In an open graph, `labels` and `properties` are one value each, and replace the stored one. New nodes come before their relationships. */
     changes: Row[];
     /** False if the commit continues in the next patch */
     last: boolean;

@@ -51,7 +51,9 @@ class ImportOptions(TypedDict, total=False):
         nulls: Words that mean null in every column, also in strings.
         decimal_mark: The decimal separator, for ambiguous numbers such as 1.605.
         date_order: Whether 01/02/2026 is in February (``dmy``) or January (``mdy``).
-        skip_bad_rows: Omits rows that cannot be read, and counts them in ``problems``.
+        skip_bad_rows: Omits rows that cannot be read, or lack their key or an end, and counts
+            them in ``problems``.
+        pad_short_rows: Reads the fields that a row of a CSV file lacks as null.
         encoding: The encoding of CSV files, such as ``windows-1252``. Default: UTF-8.
         separator: The CSV field separator. Default: detected from the first line.
         header: Whether the first line of CSV files names the columns.
@@ -83,6 +85,7 @@ class ImportOptions(TypedDict, total=False):
     decimal_mark: Literal["point", "comma"]
     date_order: Literal["dmy", "mdy"]
     skip_bad_rows: bool
+    pad_short_rows: bool
     encoding: str
     separator: str
     header: bool
@@ -127,7 +130,9 @@ def file_choices(files: Mapping[str, str], given: Mapping[str, Any]) -> dict[str
         message = f"Cannot use {', '.join(csv)}: it needs a CSV file, and there is none"
         raise InvalidRequestError(message, code="invalid_request")
     shared = _body(
-        dateOrder=given.get("date_order"), skipBadRows=given.get("skip_bad_rows") or None
+        dateOrder=given.get("date_order"),
+        skipBadRows=given.get("skip_bad_rows") or None,
+        padShortRows=given.get("pad_short_rows") or None,
     )
     for file in files.values():
         choices[file].update(shared if _NOT_CSV.search(file) else shared | csv)

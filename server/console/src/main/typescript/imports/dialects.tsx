@@ -2,7 +2,7 @@
 import type { ReactNode } from "react";
 import type { FileChoice } from "hedgerow-client/api";
 
-type Setting = "encoding" | "separator" | "header" | "dateOrder" | "skipBadRows";
+type Setting = "encoding" | "separator" | "header" | "dateOrder" | "skipBadRows" | "padShortRows";
 
 /** The first option of each sends nothing, so the choice of an earlier import applies. */
 const SETTINGS: { name: Setting; label: string; onlyCsv?: true; options: [string, (string | boolean)?][] }[] = [
@@ -38,6 +38,12 @@ const SETTINGS: { name: Setting; label: string; onlyCsv?: true; options: [string
     },
     { name: "dateOrder", label: "Dates", options: [["Detect dates"], ["Day first", "dmy"], ["Month first", "mdy"]] },
     { name: "skipBadRows", label: "Bad rows", options: [["Stop at bad rows"], ["Skip bad rows", true]] },
+    {
+        name: "padShortRows",
+        label: "Short rows",
+        onlyCsv: true,
+        options: [["Stop at short rows"], ["Pad short rows", true]],
+    },
 ];
 
 const isCsv = (file: string): boolean => !/\.(jsonl|ndjson|json|parquet|pq|graphml)(\.gz)?$/i.test(file);

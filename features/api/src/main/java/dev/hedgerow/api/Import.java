@@ -119,8 +119,11 @@ public final class Import {
      *     inferred from the values
      * @param dateOrder the order of day and month in dates such as 01/02/2026; by default, this is
      *     inferred from other values
-     * @param skipBadRows whether rows that cannot be read are left out and counted
+     * @param skipBadRows whether rows that cannot be read, or lack their key or an end, are left
+     *     out and counted
      * @param names the columns of a CSV file without a header
+     * @param padShortRows whether the fields that a row of a CSV file lacks are null; by default,
+     *     such a row is an error
      */
     public record FileChoice(
             Optional<String> type,
@@ -133,7 +136,8 @@ public final class Import {
             Optional<Boolean> header,
             @Constraint(oneOf = {"dmy", "mdy"}) Optional<String> dateOrder,
             Optional<Boolean> skipBadRows,
-            Optional<List<String>> names) {
+            Optional<List<String>> names,
+            Optional<Boolean> padShortRows) {
         /** The choice of a separator, and of nothing else. */
         public static FileChoice separatedBy(String separator) {
             return new FileChoice(
@@ -144,6 +148,7 @@ public final class Import {
                     Optional.empty(),
                     Optional.empty(),
                     Optional.of(separator),
+                    Optional.empty(),
                     Optional.empty(),
                     Optional.empty(),
                     Optional.empty(),

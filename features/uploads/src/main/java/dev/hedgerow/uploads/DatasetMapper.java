@@ -375,6 +375,7 @@ final class DatasetMapper implements TargetGraph {
                                 : graph.isPresent())
                 .map(loss -> violation(loss, proposal.referenceAdvice(loss)))
                 .forEach(refusals::add);
+        proposal.unaccepted().stream().map(DroppedInput::refusal).forEach(refusals::add);
         if (!isOpen) {
             return converted(schema, proposal.rows(), new Format.Stored());
         }

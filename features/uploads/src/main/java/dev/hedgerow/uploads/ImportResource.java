@@ -494,7 +494,8 @@ final class ImportResource {
                 choice.flatMap(FileChoice::header),
                 choice.flatMap(FileChoice::names).orElse(List.of()),
                 choice.flatMap(FileChoice::dateOrder).map(ImportResource::isDayFirst),
-                choice.flatMap(FileChoice::skipBadRows).orElse(false));
+                choice.flatMap(FileChoice::skipBadRows).orElse(false),
+                choice.flatMap(FileChoice::padShortRows).orElse(false));
     }
 
     private Reply load(Call call, LoadImportRequest request) {

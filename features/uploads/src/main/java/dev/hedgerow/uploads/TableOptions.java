@@ -101,7 +101,8 @@ record TableOptions(
                         own.header().or(() -> header),
                         own.header().isPresent() ? own.columns() : names,
                         own.dayFirst().or(() -> dayFirst),
-                        own.skipBadRows());
+                        own.skipBadRows(),
+                        own.padShortRows());
         return own.isForCsv() ? file.with(file.choice(), dialect) : file.withShared(dialect);
     }
 }

@@ -157,8 +157,10 @@ public final class FileSnapshot implements AutoCloseable {
                 previous.names().isEmpty()
                         ? Proposal.of(inputs, ImportOptions.DEFAULT, rows)
                         : Proposal.of(inputs, previous.declared(), update, rows);
-        if (!found.losses().isEmpty()) {
-            RowProblem first = found.losses().getFirst();
+        var losses = new ArrayList<>(found.losses());
+        losses.addAll(found.unaccepted());
+        if (!losses.isEmpty()) {
+            RowProblem first = losses.getFirst();
             throw HedgerowException.of(
                     Failure.ROWS_INVALID,
                     "%s, such as %s: correct the file. A file in a subdirectory is identified here by a number, assigned in file name order"
@@ -176,7 +178,7 @@ public final class FileSnapshot implements AutoCloseable {
                         switch (problem.kind()) {
                             case CREATED_NODE ->
                                     "a referenced node is missing, and is created with only its key,";
-                            case NO_KEY, NO_END -> "a key is missing, so the row is left out,";
+                            case NO_KEY, NO_END -> "a key is missing or invalid";
                             default ->
                                     problem.kind()
                                             .name()

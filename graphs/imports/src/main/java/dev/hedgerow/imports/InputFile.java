@@ -87,7 +87,9 @@ public record InputFile(
      * @param header whether the first line names the columns; empty to find that out
      * @param columns the names for a file without a header; numbered if empty
      * @param dayFirst whether 01/02/2026 is in February; empty if other values must show it
-     * @param skipBadRows whether rows that cannot be read are left out and reported
+     * @param skipBadRows whether rows that cannot be read, or lack their key or an end, are left
+     *     out and reported
+     * @param padShortRows whether the fields that a row lacks are null
      */
     public record Dialect(
             Optional<Charset> encoding,
@@ -95,7 +97,8 @@ public record InputFile(
             Optional<Boolean> header,
             List<String> columns,
             Optional<Boolean> dayFirst,
-            boolean skipBadRows) {
+            boolean skipBadRows,
+            boolean padShortRows) {
         public static final Dialect DEFAULT =
                 new Dialect(
                         Optional.empty(),
@@ -103,6 +106,7 @@ public record InputFile(
                         Optional.empty(),
                         List.of(),
                         Optional.empty(),
+                        false,
                         false);
 
         public Dialect {
@@ -161,12 +165,19 @@ public record InputFile(
                     Optional.empty(),
                     List.of(),
                     dayFirst,
-                    skipBadRows);
+                    skipBadRows,
+                    padShortRows);
         }
 
         public Dialect withoutHeader() {
             return new Dialect(
-                    encoding, separator, Optional.of(false), columns, dayFirst, skipBadRows);
+                    encoding,
+                    separator,
+                    Optional.of(false),
+                    columns,
+                    dayFirst,
+                    skipBadRows,
+                    padShortRows);
         }
     }
 

@@ -311,6 +311,38 @@ public final class Proposal {
         return converted.losses();
     }
 
+    /**
+     * The {@link #problems} that drop rows or values, although no option of their files accepts
+     * that: {@code NO_KEY}, {@code NO_END}, {@code SHORT_ROW} and {@code NOT_FINITE}. NaN needs no
+     * option, because it is how data frames write null.
+     */
+    public List<RowProblem> unaccepted() {
+        return problems().stream()
+                .filter(problem -> !filesOf(problem).allMatch(file -> accepts(file, problem)))
+                .toList();
+    }
+
+    private Stream<InputFile> filesOf(RowProblem problem) {
+        if (problem.kind() == RowProblem.Kind.SHORT_ROW) {
+            return inputs().stream().filter(file -> file.name().equals(problem.table()));
+        }
+        return layouts.stream()
+                .map(TableLayout::table)
+                .filter(table -> table.name().equals(problem.table()))
+                .flatMap(table -> table.files().stream());
+    }
+
+    private static boolean accepts(InputFile file, RowProblem problem) {
+        return switch (problem.kind()) {
+            case NO_KEY, NO_END -> file.dialect().skipBadRows();
+            case SHORT_ROW -> file.dialect().padShortRows();
+            case NOT_FINITE ->
+                    problem.examples().stream()
+                            .allMatch(word -> word.equals("NaN") || file.nulls().contains(word));
+            default -> true;
+        };
+    }
+
     /** Cypher queries for the graph, the best ones first. */
     public List<String> queries() {
         Map<String, Long> rows = new TreeMap<>();

@@ -34,7 +34,8 @@ class SteeredImportTest {
                     Optional.empty(),
                     List.of(),
                     Optional.empty(),
-                    true);
+                    true,
+                    false);
 
     @TempDir Path folder;
 
@@ -351,6 +352,7 @@ class SteeredImportTest {
                         Optional.empty(),
                         List.of(),
                         Optional.of(false),
+                        false,
                         false);
 
         assertThat(violations(excel)).singleElement().asString().contains("--encoding");
@@ -519,6 +521,7 @@ class SteeredImportTest {
                         Optional.empty(),
                         List.of(),
                         Optional.empty(),
+                        false,
                         false);
 
         assertThat(rows(propose(file.withShared(dialect)))).contains("'name_first':'Lee, Ann'");

@@ -61,6 +61,9 @@ final class FileOptions {
     @Option(names = "--skip-bad-rows")
     boolean skipBadRows;
 
+    @Option(names = "--pad-short-rows")
+    boolean padShortRows;
+
     @Option(names = "--by", paramLabel = "LABEL=PROPERTY")
     Map<String, String> by = new LinkedHashMap<>();
 
@@ -83,6 +86,7 @@ final class FileOptions {
                 || !Stream.of(references, nodes, keys, edges, strings).allMatch(Collection::isEmpty)
                 || dateOrder != null
                 || skipBadRows
+                || padShortRows
                 || !captions.isEmpty();
     }
 
@@ -124,7 +128,8 @@ final class FileOptions {
                         Optional.ofNullable(header),
                         List.of(),
                         Optional.ofNullable(dateOrder).map(DateOrder.DMY::equals),
-                        skipBadRows);
+                        skipBadRows,
+                        padShortRows);
         InputFile read = file.withShared(shared);
         boolean isCsv = !read.isTyped();
         List<String> names = List.of();
@@ -146,7 +151,8 @@ final class FileOptions {
                 own.header(),
                 names,
                 own.dayFirst(),
-                own.skipBadRows());
+                own.skipBadRows(),
+                own.padShortRows());
     }
 
     private TableChoice choice(InputFile file, List<InputFile> files) {

@@ -100,7 +100,8 @@ final class TableUpload implements AutoCloseable {
                 dialect.header(),
                 dialect.dayFirst().map(isDayFirst -> isDayFirst ? "dmy" : "mdy"),
                 Optional.of(true).filter(_ -> dialect.skipBadRows()),
-                Optional.of(dialect.columns()).filter(all -> !all.isEmpty()));
+                Optional.of(dialect.columns()).filter(all -> !all.isEmpty()),
+                Optional.of(true).filter(_ -> dialect.padShortRows()));
     }
 
     /**

@@ -192,11 +192,10 @@ public final class ColumnProfile {
 
     /** Adds the value of the next row. */
     public void add(@Nullable Object cell) {
-        NonFinite.first(cell)
-                .ifPresent(number -> {
-                    nonFinite++;
-                    nonFiniteWords.add(number.toString());
-                });
+        if (NonFinite.first(cell).isPresent()) {
+            nonFinite++;
+            NonFinite.all(cell).forEach(number -> nonFiniteWords.add(number.toString()));
+        }
         Object raw = NonFinite.asNull(cell);
         if (raw == null) {
             return;

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** NaN and the infinities in raw values, also nested ones. No property can hold them. */
@@ -22,6 +23,15 @@ public final class NonFinite {
             case Collection<?> values ->
                     values.stream().flatMap(each -> first(each).stream()).findFirst();
             case null, default -> Optional.empty();
+        };
+    }
+
+    /** All such numbers in a value. */
+    public static Stream<Double> all(@Nullable Object value) {
+        return switch (value) {
+            case Map<?, ?> map -> all(map.values());
+            case Collection<?> values -> values.stream().flatMap(NonFinite::all);
+            case null, default -> first(value).stream();
         };
     }
 

@@ -3625,8 +3625,9 @@ components:
         separator: {type: string, description: "The CSV field separator: one character, or `tab`; by default it is detected from the first line"}
         header: {type: boolean, description: "Whether the first line of a CSV file names its columns; by default, this is inferred from the values"}
         dateOrder: {type: string, enum: [dmy, mdy], description: "The order of day and month in dates such as 01/02/2026; by default, this is inferred from other values"}
-        skipBadRows: {type: boolean, description: "Whether rows that cannot be read are left out and counted"}
+        skipBadRows: {type: boolean, description: "Whether rows that cannot be read, or lack their key or an end, are left out and counted"}
         names: {type: array, items: {type: string}, description: "The columns of a CSV file without a header"}
+        padShortRows: {type: boolean, description: "Whether the fields that a row of a CSV file lacks are null; by default, such a row is an error"}
       additionalProperties: false
     FindRequest:
       description: "A search by property values."
@@ -4394,7 +4395,7 @@ components:
         message: {type: string, description: "That of the first patch is the message for the review"}
         schema: {type: string}
         migrations: {type: array, items: {$ref: "#/components/schemas/AppliedMigration"}}
-        changes: {type: array, items: {$ref: "#/components/schemas/Row"}, description: "Strict rows: `insert`, `delete`, or `update` with the changed values. New nodes come before their relationships."}
+        changes: {type: array, items: {$ref: "#/components/schemas/Row"}, description: "Strict rows: `insert`, `delete`, or `update` with the changed values. In an open graph, `labels` and `properties` are one value each, and replace the stored one. New nodes come before their relationships."}
         last: {type: boolean, description: "False if the commit continues in the next patch"}
         computed: {type: array, items: {type: string}, description: "The properties that the commit has computed from their old values, or `*` for all. An equal change of them on another branch is then a conflict. That of its first patch counts."}
       additionalProperties: false

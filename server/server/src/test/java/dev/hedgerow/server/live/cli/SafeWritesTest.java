@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hedgerow.cli.Main;
 import dev.hedgerow.cli.terminal.Terminal;
 import dev.hedgerow.harness.LongTier;
+import dev.hedgerow.harness.Repository;
 import dev.hedgerow.server.live.LiveServer;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -244,6 +246,177 @@ final class SafeWritesTest {
                                 graph,
                                 "MATCH (n) UNWIND labels(n) + [n.kept, n.changed, n.removed] AS each RETURN coalesce(toString(each), 'none')"))
                 .containsExactly(expected.split(" "));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void importDropsRowsAndValuesOnlyWithAnOption(boolean isOpen) throws IOException {
+        String graph = "drops-" + isOpen;
+        if (isOpen) {
+            ok("graph", "create", graph);
+        } else {
+            ok(
+                    "graph",
+                    "create",
+                    graph,
+                    file("drops.pg", "node Town { code: String @key  size: I64? }"));
+        }
+        String towns = file("towns.csv", "code,size\nA,1\nB,2\n");
+        ok(importing(graph, towns, "--key", "towns=code"));
+        String sizes = "MATCH (t:Town) RETURN t.code, t.size ORDER BY t.code";
+
+        file("towns.csv", "code,size\nA,1\nB\n");
+        assertThat(run(importing(graph, towns))).contains("exit", "line 3", "--pad-short-rows");
+        assertThat(rows(graph, sizes)).containsExactly("A,1", "B,2");
+        ok(importing(graph, towns, "--pad-short-rows"));
+        assertThat(rows(graph, sizes)).containsExactly("A,1", "B,");
+
+        file("towns.csv", "code,size\nA,3\n,2\n");
+        assertThat(run(importing(graph, towns, "--sync")))
+                .contains("exit", "usable value in code", "--skip-bad-rows");
+        assertThat(rows(graph, sizes)).containsExactly("A,1", "B,");
+        ok(importing(graph, towns, "--skip-bad-rows"));
+        assertThat(rows(graph, sizes)).containsExactly("A,3", "B,");
+    }
+
+    private static String[] importing(String... words) {
+        return Stream.concat(Stream.of("import", "--yes"), Stream.of(words)).toArray(String[]::new);
+    }
+
+    @Test
+    void firstImportRejectsARelationshipWithoutAnEnd() throws IOException {
+        String roads = file("roads.csv", "source,target\nA,B\nB,\n");
+        ok("graph", "create", "roads");
+
+        assertThat(
+                        run(
+                                importing(
+                                        "roads",
+                                        "--relationship",
+                                        "ROAD=" + roads + ":from=source,to=target")))
+                .contains("exit", "usable value", "--skip-bad-rows");
+
+        ok(
+                importing(
+                        "roads",
+                        "--relationship",
+                        "ROAD=" + roads + ":from=source,to=target",
+                        "--skip-bad-rows"));
+        assertThat(rows("roads", "MATCH ()-[r]->() RETURN count(r)")).containsExactly("1");
+    }
+
+    @Test
+    void importTakesAnInfinityForNullOnlyWithAnOption() {
+        String scores =
+                Repository.file(
+                                "graphs/imports/src/test/resources/dev/hedgerow/imports/parquet/not-finite.parquet")
+                        .toString();
+        ok("graph", "create", "scores");
+
+        assertThat(run(importing("scores", scores)))
+                .contains("exit", "must be finite", "--null=Infinity");
+
+        ok(importing("scores", scores, "--null=Infinity"));
+    }
+
+    @Test
+    void importThatChangesTheSchemaRunsTheChecks() throws IOException {
+        ok(
+                "graph",
+                "create",
+                "fleet",
+                file("fleet.pg", "node Ship { code: String @key  crew: I64? }"));
+        ok("check", "add", "fleet", "manned", "MATCH (s:Ship {crew: 0}) RETURN s");
+        String ships = file("ships.csv", "code,crew,flag\nA,0,red\nB,2,blue\n");
+
+        assertThat(run(importing("fleet", ships)))
+                .contains("exit", "fails manned", "through a review");
+
+        assertThat(rows("fleet", "MATCH (s) RETURN count(s)")).containsExactly("0");
+        assertThat(ok("schema", "show", "fleet")).doesNotContain("flag");
+        assertThat(ok("branch", "list", "fleet", "-o", "json")).doesNotContain("import");
+    }
+
+    @Test
+    void checkThatASchemaChangeHasMadeImpossibleDoesNotPass() throws IOException {
+        String item = "node Item { k: I64 @key  price: %s }";
+        ok("graph", "create", "prices", file("prices.pg", item.formatted("I64?")));
+        ok("check", "add", "prices", "free", "MATCH (i:Item) WHERE i.price <= 0 RETURN i");
+        ok(
+                "schema",
+                "apply",
+                "prices",
+                file("prices.pg", item.formatted("String? @convert(\"toString(price)\")")),
+                "--yes");
+        ok("branch", "create", "prices", "gift");
+        ok("query", "prices@gift", "CREATE (:Item {k: 1, price: '0'})");
+
+        assertThat(run("merge", "prices", "gift"))
+                .contains("exit", "not checked by free", "Impossible comparison");
+        assertThat(run("check", "run", "prices")).contains("exit", "Impossible comparison");
+
+        ok("check", "add", "prices", "free", "MATCH (i:Item) WHERE i.price = '0' RETURN i");
+        assertThat(run("merge", "prices", "gift")).contains("exit", "fails free");
+    }
+
+    /** A graph with one item, and a directory whose second migration multiplies its price. */
+    private static String cents(String graph, boolean isOpen) throws IOException {
+        if (isOpen) {
+            ok("graph", "create", graph);
+        } else {
+            ok(
+                    "graph",
+                    "create",
+                    graph,
+                    file("cents.pg", "node Item { k: I64 @key  price: I64? }"));
+        }
+        Path directory = Files.createDirectory(folder.resolve(graph));
+        file(graph + "/1_seed.cypher", "CREATE (:Item {k: 1, price: 2})");
+        ok("apply", graph, directory.toString());
+        file(graph + "/2_cents.cypher", "MATCH (i:Item) SET i.price = i.price * 100");
+        return directory.toString();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void loadedExportDoesNotRunItsMigrationsAgain(boolean isOpen) throws IOException {
+        String graph = "exported-" + isOpen;
+        String directory = cents(graph, isOpen);
+        ok("apply", graph, directory);
+        String export = directory + ".export";
+        ok("export", graph, "--format", "parquet", "--to", export);
+        ok("graph", "create", graph + "-copy", export + "/schema.pg");
+
+        ok("load", graph + "-copy", export);
+        ok("apply", graph + "-copy", directory);
+
+        assertThat(rows(graph + "-copy", "MATCH (i:Item) RETURN i.price")).containsExactly("200");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void migrationThatHasMissedRowsOfMainDoesNotMerge(boolean isOpen) throws IOException {
+        String graph = "missed-" + isOpen;
+        String directory = cents(graph, isOpen);
+        ok("branch", "create", graph, "early");
+        ok("apply", graph + "@early", directory);
+        ok("query", graph, "CREATE (:Item {k: 2, price: 3})");
+        String refusal = "migration 2_cents.cypher (it has missed newer rows of main";
+
+        assertThat(run("merge", graph, "early")).contains("exit", refusal, "--reason");
+        assertThat(run("cherry-pick", graph, "early")).contains("exit", refusal);
+        ok("merge", graph, "main", "--into", "early");
+        ok("review", "open", graph, "early");
+        assertThat(run("review", "show", graph, "1")).contains(refusal);
+        assertThat(run("review", "merge", graph, "1")).contains("exit", refusal);
+
+        ok("branch", "create", graph, "late");
+        ok("query", graph + "@late", "CREATE (:Item {k: 3, price: 4})");
+        ok("merge", graph, "late");
+        ok("apply", graph + "@late", directory);
+        ok("merge", graph, "late");
+        assertThat(rows(graph, "MATCH (i:Item) RETURN i.price ORDER BY i.k"))
+                .containsExactly("200", "300", "400");
     }
 
     @Test
