@@ -352,10 +352,15 @@ public final class LiveServer implements AutoCloseable {
                                 "127.0.0.1:1",
                                 "--source-locations",
                                 files,
-                                "--archive-location",
-                                Files.createDirectories(data.resolveSibling("archive")).toString(),
                                 "--export-locations",
                                 files));
+        // With archives, a restored server must be told what it becomes.
+        if (!Files.exists(data.resolve("restored")) || flags.contains("--restore-as")) {
+            all.addAll(
+                    List.of(
+                            "--archive-location",
+                            Files.createDirectories(data.resolveSibling("archive")).toString()));
+        }
         all.addAll(flags);
         return ConfigurationReader.read(all, Map.of());
     }

@@ -266,7 +266,12 @@ final class FrequentBackupsTest {
                 done(server, server.post("/v1/backups", null));
             }
         }
-        var flags = List.of("--archive-location", folder.resolve("archive").toString());
+        var flags =
+                List.of(
+                        "--archive-location",
+                        folder.resolve("archive").toString(),
+                        "--restore-as",
+                        "cell");
         try (var server = LiveServer.withFlags(folder.resolve("second"), flags)) {
             for (String town : List.of("x", "y", "z")) {
                 create(server, town);
