@@ -3566,6 +3566,8 @@ export interface Token {
     issuer: string;
     createdAt: string;
     expiresAt?: string;
+    /** Present if the token has come from a backup, and is not resumed yet */
+    suspended?: boolean;
 }
 
 /** A page of tokens. `next` is the position of the next page, empty on the last one. */
@@ -3657,6 +3659,8 @@ export interface User {
     createdAt: string;
     /** The time of the last sign-in, accurate to a day */
     signedInAt?: string;
+    /** Present if the user has come from a backup, and is not resumed yet */
+    suspended?: boolean;
 }
 
 /** A page of users, ordered by name. `next` is the position of the next page. */

@@ -42,6 +42,9 @@ function shown(conflict: Conflict, value: Json): ReactNode {
         return conflict.base.value === null ? "did not exist" : "deleted";
     }
     const row = value as Record<string, Json>;
+    if (Object.keys(row).length === 0) {
+        return "exists";
+    }
     // without a base, the two new rows are compared
     const other = (conflict.base.value ??
         (value === conflict.ours.value ? conflict.theirs.value : conflict.ours.value)) as Record<string, Json> | null;

@@ -15,6 +15,7 @@ import dev.hedgerow.core.access.Authorizer;
 import dev.hedgerow.core.access.Permissions;
 import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.access.Privilege;
+import dev.hedgerow.core.access.Suspensions;
 import dev.hedgerow.core.access.Users;
 import dev.hedgerow.core.catalog.GraphLocator;
 import dev.hedgerow.core.route.Call;
@@ -419,7 +420,13 @@ final class TokenResource {
                 token.scope().memoryScope(),
                 token.issuer(),
                 ResponseFormats.time(token.created()),
-                token.expires().map(ResponseFormats::time));
+                token.expires().map(ResponseFormats::time),
+                Optional.of(true)
+                        .filter(_ ->
+                                secret.isEmpty()
+                                        && engine.store()
+                                                .transact(
+                                                        tx -> Suspensions.isSuspended(tx, token))));
     }
 
     /** The patterns of a scope and the names of its graphs. Deleted ones have none. */

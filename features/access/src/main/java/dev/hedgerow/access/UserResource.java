@@ -129,7 +129,13 @@ final class UserResource {
                                             each.groups(),
                                             each.isDisabled(),
                                             each.created(),
-                                            each.signedIn()))
+                                            each.signedIn(),
+                                            Optional.of(true)
+                                                    .filter(_ ->
+                                                            Users.isSuspended(
+                                                                    now,
+                                                                    principal.tenant(),
+                                                                    each.name()))))
                             .toList();
             return new Page(users, page.next(users, dev.hedgerow.api.User::name));
         }

@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param scope the scope of that memory to which it is bound
  * @param name the actor of its commits: {@code USER via NAME} if a user owns it, and with the
  *     suffix {@code .scope-DIGEST} if it is bound
+ * @param suspended present if the token has come from a backup, and is not resumed yet
  */
 public record Token(
         String id,
@@ -32,7 +33,8 @@ public record Token(
         Optional<String> scope,
         String issuer,
         Instant createdAt,
-        Optional<Instant> expiresAt) {
+        Optional<Instant> expiresAt,
+        Optional<Boolean> suspended) {
     /** A page of tokens. {@code next} is the position of the next page, empty on the last one. */
     @SchemaName("TokenPage")
     public record Page(List<Token> tokens, Optional<String> next) implements Paged {}

@@ -11,6 +11,7 @@ import java.util.Optional;
  * @param issuer the URL of the identity provider; absent for a user with a password
  * @param groups the groups that the provider reported last
  * @param signedInAt the time of the last sign-in, accurate to a day
+ * @param suspended present if the user has come from a backup, and is not resumed yet
  */
 public record User(
         String id,
@@ -19,7 +20,8 @@ public record User(
         List<String> groups,
         boolean disabled,
         Instant createdAt,
-        Optional<Instant> signedInAt) {
+        Optional<Instant> signedInAt,
+        Optional<Boolean> suspended) {
     /** A page of users, ordered by name. {@code next} is the position of the next page. */
     @SchemaName("UserPage")
     public record Page(List<User> users, Optional<String> next) implements Paged {}

@@ -105,6 +105,10 @@ public final class LoginCommands {
                     add(table, answer.resumed(), isDryRun ? "would be resumed" : "resumed");
                     add(table, answer.suspended(), "stays suspended");
                     session.table(table, "Nothing is suspended.");
+                    if (!answer.suspended().isEmpty()) {
+                        session.print(
+                                "Revoke or delete those that stay suspended, or a later resume makes them valid.");
+                    }
                 });
     }
 

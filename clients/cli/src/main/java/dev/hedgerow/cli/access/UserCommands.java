@@ -47,7 +47,9 @@ public final class UserCommands implements PlainCommand.Group {
         users.forEach(each ->
                 table.row(
                         each.name(),
-                        each.disabled() ? "disabled" : "active",
+                        each.disabled()
+                                ? "disabled"
+                                : each.suspended().isPresent() ? "suspended" : "active",
                         each.issuer().orElse("a password"),
                         TextFormat.plain(String.join(", ", each.groups())),
                         TextFormat.moment(each.signedInAt())));

@@ -137,10 +137,7 @@ public final class MergeCommands {
         changes.run();
         if (!preview.conflicts().isEmpty()) {
             Conflicts.table(preview.conflicts()).print(session.terminal(), "  ");
-            preview.conflicts().stream()
-                    .filter(each -> each.property().isEmpty())
-                    .limit(SHOWN_CHANGES)
-                    .forEach(each -> session.print("  " + TextFormat.plain(each.problem())));
+            Conflicts.problems(session, preview.conflicts());
         }
         if (!preview.violations().isEmpty()) {
             session.print("The merge would be rejected:");

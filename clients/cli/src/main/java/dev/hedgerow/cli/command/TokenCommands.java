@@ -97,7 +97,7 @@ public final class TokenCommands implements PlainCommand.Group {
         for (Token token : page.tokens()) {
             table.row(
                     token.id(),
-                    token.name(),
+                    token.name() + token.suspended().map(_ -> " (suspended)").orElse(""),
                     token.right(),
                     scope(token),
                     token.issuer(),

@@ -198,8 +198,7 @@ record ImportContext(
             if (!session.json() && !e.conflicts().isEmpty()) {
                 session.paragraph("The graph (ours) and the files (theirs) are in conflict:");
             }
-            Conflicts.print(session, e);
-            Conflicts.explain(session, e);
+            Conflicts.printInFull(session, e);
             throw e;
         }
         session.warn(loaded.written().warnings());

@@ -2,6 +2,7 @@ package dev.hedgerow.cli.session;
 
 import dev.hedgerow.api.History;
 import dev.hedgerow.cli.terminal.Table;
+import dev.hedgerow.cli.terminal.TextFormat;
 import dev.hedgerow.client.ClientException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -12,6 +13,7 @@ import java.util.stream.Stream;
 
 /** Prints the conflicts of merges and imports, and parses their resolutions. */
 public final class Conflicts {
+    private static final int PROBLEMS_MAX = 20;
     private static final String DUPLICATE = "duplicate";
     public static final String COLLISION = "id-collision";
 
@@ -19,8 +21,21 @@ public final class Conflicts {
 
     /** Lists the conflicts of a refused merge, if it has any, and says how to resolve them. */
     public static void print(Session session, ClientException refusal) {
+        print(session, refusal, true);
+    }
+
+    /** The same for an import, with the problem and the option of each conflict. */
+    public static void printInFull(Session session, ClientException refusal) {
+        print(session, refusal, false);
+        explain(session, refusal);
+    }
+
+    private static void print(Session session, ClientException refusal, boolean withProblems) {
         if (!session.json() && !refusal.conflicts().isEmpty()) {
             table(refusal.conflicts()).print(session.terminal(), "  ");
+            if (withProblems) {
+                problems(session, refusal.conflicts());
+            }
             refusal.conflicts().stream()
                     .filter(each -> !List.of(DUPLICATE, COLLISION).contains(each.kind()))
                     .findFirst()
@@ -38,11 +53,9 @@ public final class Conflicts {
                                                                             choice(first))
                                                             : "",
                                                     choice(first))));
-            if (refusal.conflicts().stream()
-                    .anyMatch(each ->
-                            each.choices().contains("sum") && !choice(each).equals("sum"))) {
+            if (refusal.conflicts().stream().anyMatch(each -> each.choices().contains("sum"))) {
                 session.print(
-                        "For numbers, sum in place of a side applies the differences of both");
+                        "For numbers, 'sum' applies the changes of both sides, and @merge(sum) in the schema always does");
             }
             if (refusal.conflicts().stream().anyMatch(each -> each.kind().equals(DUPLICATE))) {
                 session.print(
@@ -58,11 +71,19 @@ public final class Conflicts {
         }
     }
 
-    /** Prints what the table lacks: why a whole row conflicts, and the id behind a caption. */
-    public static void explain(Session session, ClientException refusal) {
+    /** Prints what the table lacks: why a whole row, or two equal values, conflict. */
+    public static void problems(Session session, List<History.Conflict> conflicts) {
+        conflicts.stream()
+                .filter(each -> each.property().isEmpty() || hasEqualSides(each))
+                .limit(PROBLEMS_MAX)
+                .forEach(each -> session.print("  " + TextFormat.plain(each.problem())));
+    }
+
+    /** Prints the option that resolves each conflict whose id the table can lack. */
+    private static void explain(Session session, ClientException refusal) {
         for (History.Conflict each :
                 session.json() ? List.<History.Conflict>of() : refusal.conflicts()) {
-            if (each.property().isEmpty() || each.label().isPresent() || hasEqualSides(each)) {
+            if (each.property().isEmpty() || each.label().isPresent()) {
                 session.print("  " + each.problem());
                 session.print("    --resolve '%s=%s'".formatted(address(each), choice(each)));
             }

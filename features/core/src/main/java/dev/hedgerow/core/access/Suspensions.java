@@ -53,6 +53,13 @@ public final class Suspensions {
         return row.flag(MARK);
     }
 
+    public static boolean isSuspended(Reader reader, AccessToken token) {
+        return AccessTokens.row(reader, token.tenant(), token.id())
+                .map(NamedFields::of)
+                .filter(Suspensions::isSuspended)
+                .isPresent();
+    }
+
     /** Also ends all sessions. Nothing else may use the store yet; after a crash, call it again. */
     public static void suspendAll(Store store) {
         forEach(

@@ -5710,6 +5710,7 @@ components:
         issuer: {type: string}
         createdAt: {type: string, format: date-time}
         expiresAt: {type: string, format: date-time}
+        suspended: {type: boolean, description: "Present if the token has come from a backup, and is not resumed yet"}
     TokenPage:
       description: "A page of tokens. `next` is the position of the next page, empty on the last one."
       type: object
@@ -5792,6 +5793,7 @@ components:
         disabled: {type: boolean}
         createdAt: {type: string, format: date-time}
         signedInAt: {type: string, format: date-time, description: "The time of the last sign-in, accurate to a day"}
+        suspended: {type: boolean, description: "Present if the user has come from a backup, and is not resumed yet"}
     UserPage:
       description: "A page of users, ordered by name. `next` is the position of the next page."
       type: object

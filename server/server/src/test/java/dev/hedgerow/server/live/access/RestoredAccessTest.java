@@ -100,6 +100,9 @@ class RestoredAccessTest {
             assertThat(refused.body()).contains("is suspended", "hedgerow auth resume");
         }
         assertThat(isValidKey(key)).isFalse();
+        for (String list : List.of("/v1/tokens", "/v1/users")) {
+            assertThat(server.get(list).body()).contains("\"suspended\":true");
+        }
         assertThat(names(server.post(RESUME, Map.of("dryRun", true)), "resumed"))
                 .containsExactlyInAnyOrder(
                         "token admin",
