@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -51,6 +52,7 @@ final class SumModelTest {
             String name = names.get(random.nextInt(names.size()));
             String other = names.get(random.nextInt(names.size()));
             Session session = db.session(graph + "@" + name);
+            Set<Update> own = Objects.requireNonNull(model.get(name));
             int action = random.nextInt(10);
             trace.add("%d: %d %s %s".formatted(step, action, name, other));
             if (action < 4) {
@@ -59,10 +61,10 @@ final class SumModelTest {
                 session.run(
                         "MATCH (c:C {id: $id}) SET c.n = c.n + $by",
                         Map.of("id", update.counter(), "by", update.difference()));
-                model.get(name).add(update);
+                own.add(update);
             } else if (action == 4 || names.size() < 3) {
                 session.createBranch("b" + step);
-                model.put("b" + step, new HashSet<>(model.get(name)));
+                model.put("b" + step, new HashSet<>(own));
             } else if (action == 5 && !other.equals("main") && !other.equals(name)) {
                 session.deleteBranch(other);
                 model.remove(other);
@@ -70,13 +72,13 @@ final class SumModelTest {
                 assertThat(session.merge(other))
                         .as("%s", trace)
                         .isInstanceOfAny(MergeOutcome.Merged.class, MergeOutcome.UpToDate.class);
-                model.get(name).addAll(model.get(other));
+                own.addAll(Objects.requireNonNull(model.get(other)));
             }
             for (Row row : session.run("MATCH (c:C) RETURN c.id AS id, c.n AS n")) {
                 assertThat(row.get("n", Long.class))
                         .as("%s", trace)
                         .isEqualTo(
-                                model.get(name).stream()
+                                own.stream()
                                         .filter(each -> each.counter() == row.get("id", Long.class))
                                         .mapToLong(Update::difference)
                                         .sum());

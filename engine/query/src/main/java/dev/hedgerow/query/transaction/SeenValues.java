@@ -49,11 +49,13 @@ public final class SeenValues implements AutoCloseable {
 
     private static final int ENTRY_BYTES = 200;
 
-    /** Stands for a value that the transaction has written. */
-    private static final Object OWN = new Object();
-
-    /** Stands for a property without a value. */
-    private static final Object ABSENT = new Object();
+    /** In place of a value. */
+    private enum Mark {
+        /** The transaction has written it. */
+        OWN,
+        /** The property has none. */
+        ABSENT
+    }
 
     private record Entity(boolean isNode, String id) {}
 
@@ -124,7 +126,7 @@ public final class SeenValues implements AutoCloseable {
 
         /** The sink to which it must send its rows. */
         public RowSink sending(RowSink rows) {
-            return row -> {
+            return (List<@Nullable Object> row) -> {
                 rowCount++;
                 if (flow.returnsEntities() && watches(ANY)) {
                     var _ = Entities.anyIn(row, this::sees);
@@ -184,7 +186,7 @@ public final class SeenValues implements AutoCloseable {
         }
 
         private boolean isDeleted(Entity entity) {
-            return fresh.getOrDefault(entity, Map.of()).get(ANY) == OWN;
+            return fresh.getOrDefault(entity, Map.of()).get(ANY) == Mark.OWN;
         }
 
         @Override
@@ -201,7 +203,7 @@ public final class SeenValues implements AutoCloseable {
                         deletes && isKnown
                                 ? current(data, isNode, number, ANY).keySet()
                                 : properties) {
-                    if (own.put(name, OWN) != OWN
+                    if (own.put(name, Mark.OWN) != Mark.OWN
                             && !name.equals(ANY)
                             && isKnown
                             && requireUnchanged(entity, number, name)
@@ -215,7 +217,7 @@ public final class SeenValues implements AutoCloseable {
         /** Returns whether the client has seen the value. */
         private boolean requireUnchanged(Entity entity, long number, String name) {
             Object seen = seen(entity, name);
-            if (seen == null || seen == OWN) {
+            if (seen == null || seen == Mark.OWN) {
                 return false;
             }
             if (!seen.equals(current(data, entity.isNode(), number, name).get(name))) {
@@ -263,12 +265,12 @@ public final class SeenValues implements AutoCloseable {
             GraphData data, boolean isNode, long number, String property) {
         if (!property.equals(ANY)) {
             var reader = isNode ? data.nodeProperty(property) : data.relationshipProperty(property);
-            return Map.of(property, Objects.requireNonNullElse(reader.get(number), ABSENT));
+            return Map.of(property, Objects.requireNonNullElse(reader.get(number), Mark.ABSENT));
         }
         var all =
                 new HashMap<>(
                         isNode ? data.nodeProperties(number) : data.relationshipProperties(number));
-        all.put(ANY, ABSENT);
+        all.put(ANY, Mark.ABSENT);
         return all;
     }
 
@@ -281,18 +283,18 @@ public final class SeenValues implements AutoCloseable {
             Map<String, Object> newer,
             Predicate<String> replaces) {
         Map<String, Object> known = all.computeIfAbsent(entity, _ -> new HashMap<>());
-        boolean replacesAll = newer.get(ANY) == ABSENT && replaces.test(ANY);
+        boolean replacesAll = newer.get(ANY) == Mark.ABSENT && replaces.test(ANY);
         if (replacesAll) {
-            known.values().removeIf(value -> value != OWN);
+            known.values().removeIf(value -> value != Mark.OWN);
         }
         boolean wasWhole = known.containsKey(ANY);
         newer.forEach((name, value) -> {
-            Object old = known.getOrDefault(name, wasWhole ? ABSENT : null);
+            Object old = known.getOrDefault(name, wasWhole ? Mark.ABSENT : null);
             if (old == null
-                    || value == OWN
-                    || (old != OWN
+                    || value == Mark.OWN
+                    || (old != Mark.OWN
                             && (replacesAll
-                                    || (newer.get(ANY) != ABSENT && replaces.test(name))))) {
+                                    || (newer.get(ANY) != Mark.ABSENT && replaces.test(name))))) {
                 known.put(name, value);
             }
         });
