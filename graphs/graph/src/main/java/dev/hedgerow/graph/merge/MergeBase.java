@@ -60,6 +60,9 @@ public final class MergeBase {
 
     private static final int AUTHORS_MAX = 1_000;
 
+    /** A merge reads the log entries that it brings several times, and keeps so many. */
+    private static final int KEPT_MAX = 16;
+
     private final Reader now;
     private final GraphId graph;
     private final VersionVector ours;
@@ -70,6 +73,7 @@ public final class MergeBase {
     private final State state;
     private final ConcurrentUpdates updates;
     private @Nullable Map<Long, CommitTimestamp> brought;
+    private @Nullable List<Entry> firstCommits;
 
     private MergeBase(
             Reader now,
@@ -331,6 +335,16 @@ public final class MergeBase {
 
     /** The log entries that the merged branch contains, and the other state does not. */
     private Stream<Entry> commits(VersionVector since) {
+        if (!since.equals(ours)) {
+            return readCommits(since);
+        }
+        if (firstCommits == null) {
+            firstCommits = readCommits(ours).limit(KEPT_MAX + 1).toList();
+        }
+        return firstCommits.size() <= KEPT_MAX ? firstCommits.stream() : readCommits(ours);
+    }
+
+    private Stream<Entry> readCommits(VersionVector since) {
         return beyond(since).entrySet().stream()
                 .flatMap(branch -> {
                     var space = new BranchKeys(graph, branch.getKey());
