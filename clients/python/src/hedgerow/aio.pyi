@@ -51,6 +51,7 @@ from .models import Recalled
 from .models import Release
 from .models import Resolution
 from .models import RestoreReport
+from .models import ResumedCredentials
 from .models import Review
 from .models import ReviewEvent
 from .models import Schema
@@ -218,8 +219,16 @@ class Client:
             valid: How long it is valid. Default: until it is revoked. Required for users.
             ownerless: After a login, creates one that does not depend on the user.
             idempotency_key: The idempotency key."""
-    async def revoke_token(self, token: Token | str, *, idempotency_key: str | None=None) -> None:
-        """Revokes a token, given it or its id. The next request with it is rejected."""
+    async def revoke_token(self, token: Token | str, *, force: bool=False, idempotency_key: str | None=None) -> None:
+        """Revokes a token, given it or its id. The next request with it is rejected.
+
+        The last credential that administers the tenant needs ``force``."""
+    async def resume_credentials(self, *, leave_out: str | Sequence[str]=(), dry_run: bool=False) -> ResumedCredentials:
+        """Lists and resumes the tokens, users and access keys that a restore has suspended.
+
+        Args:
+            leave_out: The ids or names of those that stay suspended.
+            dry_run: Only lists them."""
     async def operations(self, graph: str | None=None, state: Literal['in-flight', 'ended'] | None=None, *, table: str | None=None, instance: str | None=None, volume: str | None=None, all_tenants: bool=False, limit: int=100) -> builtins.list[Operation]:
         """The newest operations, newest first: all, or those on one graph or other object.
 
@@ -490,13 +499,13 @@ class Graph:
         that it undoes, also with ``dry_run``. The branch keeps the checks that it has now, unless
         ``revert_checks`` is set."""
     @overload
-    async def revert(self, commit: str, *, dry_run: Literal[False]=False, at: str='main', take: Literal['ours', 'theirs'] | None=None, resolutions: Iterable[Resolution]=(), if_head: str | None=None, message: str | None=None, reason: str | None=None, progress: bool | None=None, idempotency_key: str | None=None) -> Commit:
+    async def revert(self, commit: str, *, dry_run: Literal[False]=False, at: str='main', take: Literal['ours', 'theirs', 'sum'] | None=None, resolutions: Iterable[Resolution]=(), if_head: str | None=None, message: str | None=None, reason: str | None=None, progress: bool | None=None, idempotency_key: str | None=None) -> Commit:
         ...
     @overload
     async def revert(self, commit: str, *, dry_run: Literal[True], at: str='main') -> MergePreview:
         ...
     @overload
-    async def cherry_pick(self, commit: str, *, dry_run: Literal[False]=False, at: str='main', take: Literal['ours', 'theirs'] | None=None, resolutions: Iterable[Resolution]=(), if_head: str | None=None, message: str | None=None, reason: str | None=None, progress: bool | None=None, idempotency_key: str | None=None) -> Commit:
+    async def cherry_pick(self, commit: str, *, dry_run: Literal[False]=False, at: str='main', take: Literal['ours', 'theirs', 'sum'] | None=None, resolutions: Iterable[Resolution]=(), if_head: str | None=None, message: str | None=None, reason: str | None=None, progress: bool | None=None, idempotency_key: str | None=None) -> Commit:
         ...
     @overload
     async def cherry_pick(self, commit: str, *, dry_run: Literal[True], at: str='main') -> MergePreview:
@@ -510,7 +519,7 @@ class Graph:
         Its nodes take the ids that ``into`` has for the same unique values, and colliding entities
         get new ones. Only open graphs have these conflicts."""
     @overload
-    async def merge(self, branch: str, into: str='main', *, dry_run: Literal[False]=False, take: Literal['ours', 'theirs'] | None=None, resolutions: Iterable[Resolution]=(), if_from: str | None=None, if_head: str | None=None, message: str | None=None, reason: str | None=None, progress: bool | None=None, idempotency_key: str | None=None) -> Commit:
+    async def merge(self, branch: str, into: str='main', *, dry_run: Literal[False]=False, take: Literal['ours', 'theirs', 'sum'] | None=None, resolutions: Iterable[Resolution]=(), if_from: str | None=None, if_head: str | None=None, message: str | None=None, reason: str | None=None, progress: bool | None=None, idempotency_key: str | None=None) -> Commit:
         ...
     @overload
     async def merge(self, branch: str, into: str='main', *, dry_run: Literal[True], if_from: str | None=None, if_head: str | None=None) -> MergePreview:
@@ -899,7 +908,7 @@ class Reviews:
             split_moves: Proceeds even if this leaves out only half of a moved relationship."""
     async def conflicts(self, review: Review | int | str) -> builtins.list[Conflict]:
         """The unresolved conflicts."""
-    async def resolve(self, review: Review | int | str, conflict: Conflict, take: Literal['ours', 'theirs', 'base'], *, idempotency_key: str | None=None) -> Review:
+    async def resolve(self, review: Review | int | str, conflict: Conflict, take: Literal['ours', 'theirs', 'base', 'sum'], *, idempotency_key: str | None=None) -> Review:
         """Stores a resolution. It applies while the three values of the conflict stay the same."""
     async def merge(self, review: Review | int | str, *, if_version: str | None=None, message: str | None=None, reason: str | None=None, progress: bool | None=None, idempotency_key: str | None=None) -> Commit:
         """Merges the branch. Given a review, only with the changes and resolutions it shows.
