@@ -727,7 +727,8 @@ class MergeModelTest {
             }
             ModelSchema schema = ModelSchema.of(preview.schema(), graph);
             var rows = merged(base.apply(schema), ours.rowsIn(schema), theirs.rowsIn(schema));
-            computed.dispute(rows, base.apply(schema), List.of(ours, theirs), collected, preview);
+            computed.dispute(
+                    rows, base.apply(schema), List.of(ours, theirs), schema, collected, preview);
             Set<String> lostHere = lost(ours, base.apply(ours.schema()), schema);
             Set<String> lostThere = lost(theirs, base.apply(theirs.schema()), schema);
             var found = new TreeSet<>(preview.conflicts().stream().map(MergeConflict::id).toList());

@@ -50,12 +50,14 @@ final class ModelComputed {
             Map<String, Map<String, Object>> rows,
             Map<String, Map<String, Object>> base,
             List<Version> sides,
+            ModelSchema schema,
             boolean collected,
             MergePreview preview) {
         Version ours = sides.getFirst();
         Version theirs = sides.getLast();
-        Predicate<Cell> areEqual =
-                cell -> value(ours.rows(), cell).equals(value(theirs.rows(), cell));
+        var our = ours.rowsIn(schema);
+        var their = theirs.rowsIn(schema);
+        Predicate<Cell> areEqual = cell -> value(our, cell).equals(value(their, cell));
         Stream<Cell> coarse =
                 preview.conflicts().stream()
                         .map(each -> new Cell(each.entity().toString(), each.property().orElse("")))
@@ -70,8 +72,8 @@ final class ModelComputed {
                         Stream.concat(rivals(List.of(ours), theirs), coarse)
                                 .filter(
                                         areEqual.and(cell ->
-                                                !value(ours.rows(), cell).equals("")
-                                                        && !value(ours.rows(), cell)
+                                                !value(our, cell).equals("")
+                                                        && !value(our, cell)
                                                                 .equals(value(base, cell))))
                                 .toList());
         List<Version> bases = ModelMerge.best(ours.reach(), theirs.reach());
@@ -81,14 +83,14 @@ final class ModelComputed {
             rivals(earlier, next)
                     .filter(areEqual.negate())
                     .filter(cell ->
-                            ours.rows().containsKey(cell.row())
-                                    && theirs.rows().containsKey(cell.row())
-                                    && !value(next.rows(), cell).equals(""))
+                            our.containsKey(cell.row())
+                                    && their.containsKey(cell.row())
+                                    && !value(next.rowsIn(schema), cell).equals(""))
                     .filter(cell ->
                             earlier.stream()
                                     .anyMatch(each ->
-                                            value(each.rows(), cell)
-                                                    .equals(value(next.rows(), cell))))
+                                            value(each.rowsIn(schema), cell)
+                                                    .equals(value(next.rowsIn(schema), cell))))
                     .forEach(disputed::add);
         }
         disputed.forEach(cell ->
