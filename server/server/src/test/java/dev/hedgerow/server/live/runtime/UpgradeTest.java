@@ -156,7 +156,8 @@ final class UpgradeTest {
                 server.runtime().core().egress().archive(), "control", Optional.empty(), fetched);
         RestoredDataFolder.restore(
                 fetched, fixture.folder().resolve("cell/data"), Credentials.KEEP);
-        try (var cell = fixture.startWithArchive("cell")) {
+        String key = fixture.folder().resolve("key").toString();
+        try (var cell = fixture.start("cell", "--archive-key-file", key, "--restore-as", "cell")) {
             assertHasTheNotes(cell, "notes");
         }
     }
