@@ -14,7 +14,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +31,7 @@ final class Sums {
     private final Map<Integer, Boolean> declared = new HashMap<>();
     private final Map<List<List<BranchOverlay>>, ConcurrentUpdates> ofBases = new HashMap<>();
     private final Map<Update, List<BranchOverlay>> states = new HashMap<>();
+    private @Nullable ConcurrentUpdates ofSomeBases;
 
     /** The value in the merge of some states. */
     private record Term(List<BranchOverlay> states, @Nullable Object value) {}
@@ -133,7 +133,7 @@ final class Sums {
      */
     boolean isDisputed(Ref ref, String property) {
         List<BranchOverlay> all = sides.base().states();
-        for (int i = 1; i < all.size(); i++) {
+        for (int i = 1; i < all.size() && canBeDisputed(); i++) {
             ConcurrentUpdates updates = between(all.subList(0, i), all.subList(i, i + 1));
             Object value =
                     updates.computes(ref, type(ref), property)
@@ -148,10 +148,15 @@ final class Sums {
         return false;
     }
 
+    /** One pass over the commits that not all states have, before any two are compared. */
     private boolean canBeDisputed() {
-        List<BranchOverlay> all = sides.base().states();
-        return IntStream.range(1, all.size())
-                .anyMatch(i -> between(all.subList(0, i), all.subList(i, i + 1)).computesAny());
+        if (ofSomeBases == null) {
+            List<BranchOverlay> all = sides.base().states();
+            VersionVector common =
+                    all.stream().map(VersionVector::of).reduce(VersionVector::common).orElseThrow();
+            ofSomeBases = ConcurrentUpdates.between(sides.updates().log(), vector(all), common);
+        }
+        return ofSomeBases.computesAny();
     }
 
     private static Term both(Term one, Term other, @Nullable Object value) {
