@@ -1,14 +1,18 @@
 package dev.hedgerow.sources;
 
+import dev.hedgerow.connectors.SourceSchema;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.Feature;
 import dev.hedgerow.core.event.Events;
 import dev.hedgerow.core.route.Route;
 import dev.hedgerow.database.host.GraphPart;
+import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.operations.OperationType;
 import dev.hedgerow.releases.Promotions;
 import dev.hedgerow.reviews.Reviews;
+import dev.hedgerow.schema.Schema;
 import dev.hedgerow.sources.clone.Clones;
+import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
 import java.util.List;
 import java.util.Optional;
@@ -43,10 +47,21 @@ public final class Sources implements Feature {
                         context, core.branches(), reviews.reviews(), reviews.checks(), promotions);
         core.staleness().add(new SourceLag(core.store()));
         core.staleness().add(new LostSource());
+        core.schemas().managed().declareWith(Sources::declared);
         clones = new Clones(core, reviews, isManaged);
         routes =
                 Feature.join(
                         Stream.of(new SourceResource(core, refresh).routes(), clones.routes()));
+    }
+
+    /** A lost source counts, because its return needs the rows that have annotations. */
+    private static Optional<Schema> declared(Reader reader, GraphId graph) {
+        return SourceStore.DEFINITION
+                .find(reader, graph.value())
+                .or(() ->
+                        SourceStore.lost(reader, graph.value())
+                                .map(each -> each.source().definition()))
+                .map(each -> SourceSchema.parse(each.schema()).declared());
     }
 
     @Override

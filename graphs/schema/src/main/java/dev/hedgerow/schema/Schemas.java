@@ -96,7 +96,7 @@ public final class Schemas {
         }
     }
 
-    private static Schema storable(String file, Schema schema) {
+    static Schema storable(String file, Schema schema) {
         int bytes = SchemaCodec.encode(schema).encode().length;
         if (bytes > SchemaCodec.BYTES_MAX) {
             String problem =

@@ -14,12 +14,14 @@ import dev.hedgerow.operations.RetryPolicy;
 import dev.hedgerow.operations.Steps;
 import dev.hedgerow.operations.Target;
 import dev.hedgerow.schema.Schema;
+import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -259,19 +261,26 @@ public final class ApplyToGraphs implements OperationType<ApplyToGraphs.Request>
     /**
      * Migrates a branch to a schema, as at most one commit. The caller then calls {@link
      * #settleIndexes}.
+     *
+     * @param schema is called in the transaction that begins the change
      */
     public static void changeSchema(
             CommitPolicy policy,
             Store store,
             Graph graph,
             String branch,
-            Schema schema,
+            Function<Reader, Schema> schema,
             Steps steps) {
         String actor = steps.origin().actor();
         int version =
                 store.transact(tx ->
                                 graph.changeSchema(
-                                        policy, tx, branch, schema, Optional.empty(), actor))
+                                        policy,
+                                        tx,
+                                        branch,
+                                        schema.apply(tx),
+                                        Optional.empty(),
+                                        actor))
                         .version();
         ApplySchema.abandonOnFailure(
                 graph,

@@ -81,7 +81,7 @@ class ApplyToGraphsTest {
                                         store,
                                         graph,
                                         Branch.MAIN,
-                                        Schemas.parse("1.pg", WIDE),
+                                        _ -> Schemas.parse("1.pg", WIDE),
                                         steps));
             }
             ApplyToGraphs.settleIndexes(graph, Branch.MAIN, steps);

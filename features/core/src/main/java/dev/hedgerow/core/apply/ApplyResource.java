@@ -29,6 +29,7 @@ import dev.hedgerow.kernel.MemoryReservation;
 import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.kernel.Violation;
+import dev.hedgerow.schema.ManagedSchema;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.SchemaStep;
 import dev.hedgerow.schema.Schemas;
@@ -76,6 +77,7 @@ public final class ApplyResource {
                                     engine,
                                     authorizer,
                                     databases.access(input.caller()),
+                                    schemas.managed(),
                                     input,
                                     request.branch(),
                                     steps);
@@ -101,7 +103,7 @@ public final class ApplyResource {
             throw Call.invalid(
                     "The request must have either 'files', or 'schema' with an optional 'file'");
         }
-        var _ = body.schema().map(text -> Schemas.parse(body.source(), text));
+        body.schema().ifPresent(text -> ManagedSchema.validate(body.source(), text));
         Optional<SourceTree> tree = body.files().map(SourceTree::new);
         tree.ifPresent(each -> each.validate(engine.queries()));
         return tree;
@@ -168,18 +170,21 @@ public final class ApplyResource {
         var broken = new ArrayList<Violation>();
         var refusals = new ArrayList<Violation>();
         Schema schema = graph.schema(graph.branch(branch).schemaVersion());
-        for (SourceTree.Step step : tree.pending(graph.migrations(branch), schema)) {
+        ManagedSchema managed = schemas.managed().of(graph, branch);
+        for (SourceTree.Step step : tree.pending(graph.migrations(branch), schema, () -> managed)) {
             ResourceAccount.current().checkpoint();
             if (step.isSchema() && lines.isEmpty()) {
                 // Later steps will find other rows.
-                var change = new SchemaResource.Change(branch, step.text(), step.file());
+                String text =
+                        managed.isEmpty() ? step.text() : Schemas.print(tree.schema(step, managed));
+                var change = new SchemaResource.Change(branch, text, step.file());
                 GraphPlan next = planSchema(principal, entry, change);
                 refusals.addAll(next.refusals());
                 next.brokenQueries().ifPresent(broken::addAll);
             }
             lines.add(step.file());
             if (step.isSchema()) {
-                Schemas.Plan plan = Schemas.evolve(schema, step.schema());
+                Schemas.Plan plan = Schemas.evolve(schema, tree.schema(step, managed));
                 for (SchemaStep each : plan.steps()) {
                     lines.add("  " + each);
                     memory.accept(HeapSize.of(lines.getLast()));

@@ -3,6 +3,7 @@ package dev.hedgerow.core.apply;
 import dev.hedgerow.core.access.Authorizer;
 import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.access.Privilege;
+import dev.hedgerow.core.catalog.ManagedSchemas;
 import dev.hedgerow.core.operation.ApplyInput;
 import dev.hedgerow.core.stored.QueryValidator;
 import dev.hedgerow.cypher.Cancellation;
@@ -23,14 +24,15 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Reason;
 import dev.hedgerow.operations.Operation;
 import dev.hedgerow.operations.Steps;
+import dev.hedgerow.schema.ManagedSchema;
 import dev.hedgerow.schema.Schema;
-import dev.hedgerow.schema.Schemas;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Brings the branches of graphs up to date, with the checks that the caller's own requests would
@@ -51,12 +53,15 @@ final class Deployment implements ApplyToGraphs.Change {
     private final SourceTree tree;
 
     /** The schema of {@code schema apply}, which has no number and leaves no record. */
-    private final Optional<Schema> schema;
+    private final Optional<Function<ManagedSchema, Schema>> schema;
+
+    private final ManagedSchemas managed;
 
     Deployment(
             Engine engine,
             Authorizer authorizer,
             Access access,
+            ManagedSchemas managed,
             ApplyInput input,
             String branch,
             Steps steps) {
@@ -67,7 +72,16 @@ final class Deployment implements ApplyToGraphs.Change {
         this.branch = branch;
         this.steps = steps;
         tree = new SourceTree(input.change().files().orElse(Map.of()));
-        schema = input.change().schema().map(text -> Schemas.parse(input.change().source(), text));
+        this.managed = managed;
+        schema =
+                input.change()
+                        .schema()
+                        .map(text ->
+                                parts ->
+                                        parts.complete(
+                                                input.change().source(),
+                                                text,
+                                                ManagedSchema.Age.PRESENT));
     }
 
     private Graph open(GraphId id) {
@@ -90,7 +104,10 @@ final class Deployment implements ApplyToGraphs.Change {
     }
 
     private boolean isPending(Graph graph) {
-        return schema.map(each -> !graph.planSchema(branch, each, 0).steps().isEmpty())
+        return schema.map(each ->
+                        !graph.planSchema(branch, each.apply(managed.of(graph, branch)), 0)
+                                .steps()
+                                .isEmpty())
                 .orElseGet(() ->
                         !tree.after(graph.migrations(branch)).isEmpty()
                                 || !tree.changedQueries(graph, branch).isEmpty());
@@ -117,10 +134,13 @@ final class Deployment implements ApplyToGraphs.Change {
 
     private void deploy(CommitPolicy policy, Graph graph) {
         var applied = new ArrayList<>(graph.migrations(branch));
-        for (SourceTree.Step step : tree.pending(applied, graph.schema(branch))) {
+        for (SourceTree.Step step :
+                tree.pending(applied, graph.schema(branch), () -> managed.of(graph, branch))) {
             Consumer<CommitPolicy> work =
                     step.isSchema()
-                            ? recording -> changeSchema(recording, graph, step.schema())
+                            ? recording ->
+                                    changeSchema(
+                                            recording, graph, parts -> tree.schema(step, parts))
                             : recording -> execute(recording, graph, step);
             var migration = new CommitPolicy.Step(branch, applied, step.migration());
             SourceTree.at(
@@ -152,9 +172,16 @@ final class Deployment implements ApplyToGraphs.Change {
         }
     }
 
-    private void changeSchema(CommitPolicy policy, Graph graph, Schema requested) {
+    private void changeSchema(
+            CommitPolicy policy, Graph graph, Function<ManagedSchema, Schema> requested) {
         access.checkSchemaChange(graph.id(), branch, true);
-        ApplyToGraphs.changeSchema(policy, engine.store(), graph, branch, requested, steps);
+        ApplyToGraphs.changeSchema(
+                policy,
+                engine.store(),
+                graph,
+                branch,
+                tx -> requested.apply(managed.of(tx, graph, branch)),
+                steps);
         ApplyToGraphs.settleIndexes(graph, branch, steps);
     }
 

@@ -20,6 +20,7 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Reason;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.query.Queries;
+import dev.hedgerow.schema.ManagedSchema;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.SchemaStep;
 import dev.hedgerow.schema.Schemas;
@@ -29,8 +30,10 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -58,7 +61,7 @@ final class SourceTree {
                     "watched",
                     Kind.WATCHED);
 
-    private final Map<Long, Step> steps = new TreeMap<>();
+    private final NavigableMap<Long, Step> steps = new TreeMap<>();
     private final Map<String, SavedQuery> queries = new TreeMap<>();
 
     /**
@@ -72,10 +75,6 @@ final class SourceTree {
 
         boolean isSchema() {
             return file().endsWith(".pg");
-        }
-
-        Schema schema() {
-            return Schemas.parse(file(), text);
         }
     }
 
@@ -198,7 +197,7 @@ final class SourceTree {
         for (Step step : steps.values()) {
             ResourceAccount.current().checkpoint();
             if (step.isSchema()) {
-                var _ = step.schema();
+                ManagedSchema.validate(step.file(), step.text());
                 continue;
             }
             for (CypherScript.Statement statement : CypherScript.read(step.text())) {
@@ -226,6 +225,17 @@ final class SourceTree {
         if (!engine.parameters(statement).isEmpty()) {
             throw Call.invalid("A migration cannot have parameters: write their values into it");
         }
+    }
+
+    /** The schema of a step, with the parts of the source. */
+    Schema schema(Step step, ManagedSchema managed) {
+        boolean isSuperseded =
+                steps.tailMap(step.migration().number(), false).values().stream()
+                        .anyMatch(Step::isSchema);
+        return managed.complete(
+                step.file(),
+                step.text(),
+                isSuperseded ? ManagedSchema.Age.SUPERSEDED : ManagedSchema.Age.RECORDED);
     }
 
     /**
@@ -293,7 +303,7 @@ final class SourceTree {
      * @throws HedgerowException WRONG_STATE if it has had no schema, and the first one removes
      *     something: the graph was probably created from a later schema, or changed by hand
      */
-    List<Step> pending(List<Migration> applied, Schema current) {
+    List<Step> pending(List<Migration> applied, Schema current, Supplier<ManagedSchema> managed) {
         List<Step> pending = after(applied);
         Optional<Step> first =
                 steps.values().stream()
@@ -302,7 +312,10 @@ final class SourceTree {
                         .filter(pending::contains);
         List<SchemaStep> removals =
                 first.stream()
-                        .flatMap(step -> Schemas.evolve(current, step.schema()).steps().stream())
+                        .flatMap(step ->
+                                Schemas.evolve(current, schema(step, managed.get()))
+                                        .steps()
+                                        .stream())
                         .filter(SourceTree::removes)
                         .toList();
         if (!removals.isEmpty()) {

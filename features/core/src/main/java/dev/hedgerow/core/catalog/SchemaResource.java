@@ -31,6 +31,7 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.kernel.Violation;
+import dev.hedgerow.schema.ManagedSchema;
 import dev.hedgerow.schema.Relaxation;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.SchemaAmendment;
@@ -69,6 +70,7 @@ public final class SchemaResource {
     private final ApplySchema applySchema;
 
     private final UnfinishedChange unfinished;
+    private final ManagedSchemas managed;
 
     public SchemaResource(
             Engine engine,
@@ -83,6 +85,11 @@ public final class SchemaResource {
         this.authorizer = authorizer;
         this.once = once;
         this.applySchema = engine.applySchema();
+        this.managed = new ManagedSchemas(engine.store());
+    }
+
+    public ManagedSchemas managed() {
+        return managed;
     }
 
     /**
@@ -162,11 +169,21 @@ public final class SchemaResource {
 
         /**
          * Applies the edit to the branch's schema. The result is conditional on that version,
-         * because its text would undo any change that overtakes it.
+         * because its text would undo any change that overtakes it. A text gets the parts of the
+         * source.
          */
-        private Change resolved(Graph graph) {
+        private Change resolved(Graph graph, ManagedSchemas managed) {
             if (edit.isEmpty()) {
-                return this;
+                ManagedSchema parts = managed.of(graph, branch);
+                return parts.isEmpty()
+                        ? this
+                        : new Change(
+                                branch,
+                                Schemas.print(
+                                        parts.complete(file, text, ManagedSchema.Age.PRESENT)),
+                                file,
+                                ifVersion,
+                                allowDataLoss);
             }
             Schema current = graph.schema(branch);
             if (current.isOpen() && edit.get() instanceof Relaxation) {
@@ -278,7 +295,7 @@ public final class SchemaResource {
                         PLAN_TIMEOUT,
                         account ->
                                 account.bind(() -> {
-                                    Change whole = change.resolved(open);
+                                    Change whole = change.resolved(open, managed);
                                     return view(open, whole, plan(open, whole, rowsMax), account);
                                 }));
     }
@@ -449,7 +466,7 @@ public final class SchemaResource {
             Graph graph,
             Change asked,
             AtomicReference<SchemaMigrationResult.@Nullable Preview> sampled) {
-        Change change = asked.resolved(graph);
+        Change change = asked.resolved(graph, managed);
         Schema requested = Schemas.parse(change.file(), change.text());
         SchemaMigrationResult.Preview preview = sampled.get();
         if (asked.edit().isPresent()) {

@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongConsumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -65,6 +66,14 @@ public final class SchemaCompiler {
      * @param memory is told the bytes of each token and type, and can throw to end the compilation
      */
     public static Schema compile(String file, String text, LongConsumer memory) {
+        return compile(file, text, memory, UnaryOperator.identity());
+    }
+
+    /**
+     * @param edit changes the declarations of a typed schema
+     */
+    static Schema compile(
+            String file, String text, LongConsumer memory, UnaryOperator<List<Declaration>> edit) {
         var problems = new Problems(file);
         int bytes = text.getBytes(StandardCharsets.UTF_8).length;
         if (bytes > BYTES_MAX) {
@@ -89,6 +98,9 @@ public final class SchemaCompiler {
         if (declarations.isEmpty() && problems.isEmpty() && !mayBeEmpty) {
             problems.report(
                     1, 1, "the schema must declare at least one type", "declare a node type");
+        }
+        if (declarations.size() <= TYPES_MAX) {
+            declarations = edit.apply(declarations);
         }
         Schema schema = new SchemaCompiler(problems, memory).schema(declarations);
         problems.throwIfAny();

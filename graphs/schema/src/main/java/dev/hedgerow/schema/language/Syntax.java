@@ -18,6 +18,14 @@ final class Syntax {
         List<Mark> marks();
 
         Body body();
+
+        default Declaration with(List<Mark> marks, Body body) {
+            return switch (this) {
+                case InterfaceSyntax _ -> new InterfaceSyntax(name(), marks, body);
+                case NodeSyntax node -> new NodeSyntax(name(), node.interfaces(), marks, body);
+                case EdgeSyntax edge -> new EdgeSyntax(name(), edge.from(), edge.to(), marks, body);
+            };
+        }
     }
 
     record InterfaceSyntax(Token name, List<Mark> marks, Body body) implements Declaration {}

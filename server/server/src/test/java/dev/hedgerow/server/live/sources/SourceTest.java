@@ -122,7 +122,9 @@ class SourceTest {
                                 server.post(graph.path("/merge"), Map.of("from", "what-if")),
                                 server.post(graph.path("/revert-to"), Map.of("at", first)),
                                 graph.tryEditSchema(" n: I64", " n: String"),
-                                graph.tryEditSchema("node Item", "node Other")))
+                                graph.tryEditSchema(" n: I64?", " m: I64? @rename_from(\"n\")"),
+                                graph.tryEditSchema(
+                                        "node Item", "node Other @rename_from(\"Item\")")))
                 .allSatisfy(answer ->
                         assertThat(answer.body()).contains("managed by the graph's source"));
         assertThat(graph.rows(ALL)).containsExactly("1|11", "2|20");
