@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import json
 from datetime import timedelta
+from pathlib import Path
 
 import pytest
 from conftest import Server
@@ -50,3 +52,23 @@ def test_source_is_added_steered_and_removed(server: Server, db: hedgerow.Client
     assert [each.graph for each in sources.list()] == ["fed"]
     sources.remove("fed")
     assert sources.list() == ()
+
+
+def test_apply_creates_a_graph_with_its_source_and_asks_before_another_address(
+    server: Server, db: hedgerow.Client, tmp_path: Path
+) -> None:
+    folders = [server.home / "exports" / name for name in ("staging", "production")]
+    for number, folder in enumerate(folders):
+        folder.mkdir()
+        (folder / "items.csv").write_text(f"id,n\n1,{number}\n")
+    (tmp_path / "source.json").write_text(json.dumps({"address": str(folders[1])}))
+    (tmp_path / "1.pg").write_text("node Item { note: String? }")
+    db.apply("deployed", tmp_path, all_rows=True, address=str(folders[0])).wait()
+    assert [each.address for each in db.sources.list("deploy*")] == [str(folders[0])]
+    assert db.sources.list("other*") == ()
+
+    (plan,) = db.apply("deploy*", tmp_path, dry_run=True)
+    assert "production" in plan.confirmations[0].problem
+    assert db.apply("deploy*", tmp_path, confirm=True).wait().output["changed"] == 1
+    rows = db.graph("deployed").query("MATCH (i:Item) RETURN i.n, i.note")
+    assert [(row[0], row[1]) for row in rows] == [(1, None)]

@@ -335,6 +335,8 @@ export interface ChangeGraphs {
     on?: string;
     /** For a plan, `next` of the previous page */
     after?: string;
+    /** What the directory's `source.json` leaves open */
+    upstream?: SourceParameters;
 }
 
 /** A created or deleted node with its relationships, a moved relationship, the same change of many rows, any other row alone, or a change of something besides rows. */
@@ -1252,6 +1254,8 @@ export interface Graph {
     restored?: RestoreReport;
     /** Only in the order by usage: the execution time of the last seven days, in its current cell */
     recentExecutionMs?: number;
+    /** Since when and why main lacks changes of its source; absent if it is fresh or has none */
+    behindSource?: SourcePeriod;
 }
 
 /** A page of graphs. */
@@ -1273,6 +1277,8 @@ export interface GraphPlan {
     brokenQueries?: Violation[];
     /** Their names */
     graphs: string[];
+    /** What a changed source gives or takes only with `confirm`. Absent: nothing. */
+    confirmations?: Violation[];
 }
 
 /** The plans of a page of graphs. `next` is the position of the next page. */
@@ -3354,6 +3360,20 @@ export interface SourceLog {
 export interface SourcePage {
     sources: Source[];
     next?: string;
+}
+
+/** The parameters of the `source.json` of a directory. With `where` or `allRows`, the request names one graph, and creates it if it does not exist. */
+export interface SourceParameters {
+    /** Replaces that of the file */
+    address?: string;
+    /** The database password, for the graphs whose source changes; stored encrypted, and never returned. Default: that of the other sources with the address */
+    password?: string;
+    /** The graph's value of the file's `tenantColumn`. Default: each graph keeps its own, and one without a source gets none */
+    where?: SourceFilter;
+    /** Whether the graph gets the source of a file without a `tenantColumn` */
+    allRows?: boolean;
+    /** Whether graphs may receive more than before, and lose properties and annotations */
+    confirm?: boolean;
 }
 
 /** A time in which a graph was behind its source. It has no end while it lasts. */

@@ -234,10 +234,10 @@ class Client:
 
         With ``all_tenants``, the operator gets those of every tenant."""
     @overload
-    async def apply(self, pattern: str, directory: str | os.PathLike[str], *, dry_run: Literal[False]=False, at: str='main', idempotency_key: str | None=None) -> Operation:
+    async def apply(self, pattern: str, directory: str | os.PathLike[str], *, dry_run: Literal[False]=False, at: str='main', where: tuple[str, str] | None=None, all_rows: bool=False, address: str | None=None, password: str | None=None, confirm: bool=False, idempotency_key: str | None=None) -> Operation:
         ...
     @overload
-    async def apply(self, pattern: str, directory: str | os.PathLike[str], *, dry_run: Literal[True], at: str='main') -> builtins.list[GraphPlan]:
+    async def apply(self, pattern: str, directory: str | os.PathLike[str], *, dry_run: Literal[True], at: str='main', where: tuple[str, str] | None=None, all_rows: bool=False, address: str | None=None, password: str | None=None, confirm: bool=False) -> builtins.list[GraphPlan]:
         ...
     async def start(self, *tasks: Task, idempotency_key: str | None=None) -> builtins.list[Operation]:
         """Queues all tasks or none, and returns their operations in the same order."""
@@ -982,8 +982,8 @@ class Sources:
         """Changes only the password, of all sources with this address. Returns their graphs."""
     async def get(self, graph: str) -> Source:
         """The source as it is now."""
-    async def list(self) -> tuple[Source, ...]:
-        """All sources, by the name of their graph."""
+    async def list(self, match: str | None=None) -> tuple[Source, ...]:
+        """The sources by the name of their graph: all, or those of a pattern such as ``cust/*``."""
     async def touch(self, graph: str) -> Source:
         """Says that a refreshed source has changed."""
     async def pause(self, graph: str) -> Source:

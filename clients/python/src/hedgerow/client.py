@@ -43,7 +43,7 @@ from .models import (
     Usage,
 )
 from .operation import Operation, await_written, operation_of
-from .sources import Sources
+from .sources import Sources, _filter
 
 if TYPE_CHECKING:
     from typing_extensions import Unpack
@@ -457,6 +457,11 @@ class Client:
         *,
         dry_run: Literal[False] = False,
         at: str = "main",
+        where: tuple[str, str] | None = None,
+        all_rows: bool = False,
+        address: str | None = None,
+        password: str | None = None,
+        confirm: bool = False,
         idempotency_key: str | None = None,
     ) -> Operation: ...
     @overload
@@ -467,6 +472,11 @@ class Client:
         *,
         dry_run: Literal[True],
         at: str = "main",
+        where: tuple[str, str] | None = None,
+        all_rows: bool = False,
+        address: str | None = None,
+        password: str | None = None,
+        confirm: bool = False,
     ) -> list[GraphPlan]: ...
     def apply(
         self,
@@ -475,6 +485,11 @@ class Client:
         *,
         dry_run: bool = False,
         at: str = "main",
+        where: tuple[str, str] | None = None,
+        all_rows: bool = False,
+        address: str | None = None,
+        password: str | None = None,
+        confirm: bool = False,
         idempotency_key: str | None = None,
     ) -> Operation | list[GraphPlan]:
         """Deploys a directory of migrations, stored queries and checks, like ``hedgerow apply``.
@@ -488,17 +503,29 @@ class Client:
             pattern: The name of a graph, in which ``*`` stands for any characters.
             directory: A directory with files such as ``001_shop.pg`` and ``002_fill.cypher``.
             at: The branch of each graph.
+            where: The tenant column of ``source.json`` and its value for one graph, which is
+                created if it does not exist. Default: each graph keeps its own value.
+            all_rows: Like ``where``, for a ``source.json`` without a tenant column.
+            address: Replaces that of ``source.json``.
+            password: That of the database. Default: that of the other sources with the address.
+            confirm: Accepts the ``confirmations`` of the plans. Without it, those graphs fail.
             idempotency_key: The idempotency key.
         """
+        body: dict[str, Any] = {"graphs": pattern, "files": directory_texts(directory), "on": at}
+        upstream = _body(address=address, password=password, where=_filter(where))
+        if all_rows:
+            upstream["allRows"] = True
+        if confirm and "source.json" in body["files"]:
+            upstream["confirm"] = True
+        if upstream:
+            body["upstream"] = upstream
         if dry_run:
-            return self._plans(pattern, directory, at)
-        body = {"graphs": pattern, "files": directory_texts(directory), "on": at}
+            return self._plans(body)
         call = Call("POST", path("schema", "apply"), body=body, key=idempotency_key or new_key())
         return operation_of(self._transport, self._transport.json(call))
 
-    def _plans(self, pattern: str, directory: str | os.PathLike[str], at: str) -> list[GraphPlan]:
+    def _plans(self, body: dict[str, Any]) -> list[GraphPlan]:
         """What :meth:`apply` would do, with the graphs grouped by plan. Changes nothing."""
-        body = {"graphs": pattern, "files": directory_texts(directory), "on": at}
         groups: dict[GraphPlan, list[str]] = {}
         while True:
             page = self._transport.json(Call("POST", path("schema", "plan"), body=body))

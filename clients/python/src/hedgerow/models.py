@@ -1076,6 +1076,8 @@ class GraphPlan:
     graphs: tuple[str, ...]
     steps: tuple[str, ...]
     refusals: tuple[Violation, ...]
+    #: What a changed source gives or takes only with ``confirm``. Absent: nothing.
+    confirmations: tuple[Violation, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)

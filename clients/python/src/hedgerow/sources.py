@@ -40,11 +40,14 @@ class Upstream:
     where: tuple[str, str] | None = None
 
     def _json(self) -> dict[str, Any]:
-        given: object = self.where
-        if given is not None and not (isinstance(given, (tuple, list)) and len(given) == 2):
-            raise TypeError(f"where must be a pair such as ('tenant_id', '42'), got {given!r}")
-        where = self.where and {"column": self.where[0], "value": str(self.where[1])}
-        return _body(**{**vars(self), "where": where})
+        return _body(**{**vars(self), "where": _filter(self.where)})
+
+
+def _filter(where: tuple[str, str] | None) -> dict[str, str] | None:
+    given: object = where
+    if given is not None and not (isinstance(given, (tuple, list)) and len(given) == 2):
+        raise TypeError(f"where must be a pair such as ('tenant_id', '42'), got {given!r}")
+    return None if where is None else {"column": where[0], "value": str(where[1])}
 
 
 @dataclass(frozen=True)
@@ -163,9 +166,9 @@ class Sources:
         """The source as it is now."""
         return build(Source, self._transport.json(Call("GET", path("graphs", graph, "source"))))
 
-    def list(self) -> tuple[Source, ...]:
-        """All sources, by the name of their graph."""
-        found = pages(self._transport, path("sources"), "sources")
+    def list(self, match: str | None = None) -> tuple[Source, ...]:
+        """The sources by the name of their graph: all, or those of a pattern such as ``cust/*``."""
+        found = pages(self._transport, path("sources"), "sources", match=match)
         return tuple(build(Source, each) for each in found)
 
     def touch(self, graph: str) -> Source:

@@ -70,13 +70,20 @@ function GraphRow({ graph }: { graph: Graph }) {
     return (
         <Link to={{ view: "graph", graph: graph.name }} className="list-row" data-row>
             <b>{graph.name}</b>
-            <span className="muted ellipsis">
-                {types.map(([type, each]) => `${count(each)} ${type}`).join(", ") || "empty"}
-            </span>
+            {graph.behindSource ? (
+                <span className="ellipsis" title={graph.behindSource.reason}>
+                    Fell behind <Time of={graph.behindSource.since} />: {graph.behindSource.reason}
+                </span>
+            ) : (
+                <span className="muted ellipsis">
+                    {types.map(([type, each]) => `${count(each)} ${type}`).join(", ") || "empty"}
+                </span>
+            )}
             <span className="states">
                 {graph.recentExecutionMs !== undefined && (
                     <Chip>{count(Math.round(graph.recentExecutionMs))} ms of execution in 7 days</Chip>
                 )}
+                {graph.behindSource && <Chip tone="warn">behind its source</Chip>}
                 {graph.hibernated && <Chip>hibernated</Chip>}
                 {graph.freshness?.state === "behind" && (
                     <Chip tone="warn">readers behind by {count(graph.freshness.commits)}</Chip>

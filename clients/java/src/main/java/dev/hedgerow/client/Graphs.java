@@ -136,7 +136,8 @@ public final class Graphs {
                             requested.file(),
                             requested.files(),
                             requested.on(),
-                            after);
+                            after,
+                            requested.upstream());
             Schema.GraphPlans plans = transport.call(SchemaEndpoints.PLAN_SCHEMAS, page);
             plans.plans().forEach(groups::add);
             count += plans.plans().stream().mapToLong(plan -> plan.graphs().size()).sum();

@@ -18,6 +18,8 @@ import java.util.Optional;
  * @param restored the restore report; only in the response to a restore, or to the load of a dump
  * @param recentExecutionMs only in the order by usage: the execution time of the last seven days,
  *     in its current cell
+ * @param behindSource since when and why main lacks changes of its source; absent if it is fresh or
+ *     has none
  */
 public record Graph(
         String id,
@@ -32,7 +34,8 @@ public record Graph(
         Optional<Operation> lastOperation,
         boolean hibernated,
         Optional<Restored> restored,
-        Optional<Double> recentExecutionMs) {
+        Optional<Double> recentExecutionMs,
+        Optional<Source.Period> behindSource) {
     /** The same graph as the result of a restore. */
     public Graph with(Restored report) {
         return new Graph(
@@ -48,7 +51,8 @@ public record Graph(
                 lastOperation,
                 hibernated,
                 Optional.of(report),
-                recentExecutionMs);
+                recentExecutionMs,
+                behindSource);
     }
 
     /**

@@ -17,9 +17,9 @@ public interface GraphEndpoints {
      *
      * @param match a pattern of names, in which {@code *} stands for any characters
      * @param sort {@code attention} begins with graphs whose last operation failed, then with those
-     *     whose readers are behind. {@code behind} and {@code size} begin with the largest, and
-     *     {@code usage} with the most execution time in the last seven days. These orders look at
-     *     all graphs, and can be some seconds old.
+     *     that are behind their source, then with those whose readers are behind. {@code behind}
+     *     and {@code size} begin with the largest, and {@code usage} with the most execution time
+     *     in the last seven days. These orders look at all graphs, and can be some seconds old.
      */
     record ListGraphsRequest(
             @Constraint(max = 100) Optional<String> match,

@@ -114,12 +114,20 @@ public record Schema(
      *
      * @param brokenQueries the stored queries that no longer work after it. Absent: none.
      * @param graphs their names
+     * @param confirmations what a changed source gives or takes only with {@code confirm}. Absent:
+     *     nothing.
      */
     public record GraphPlan(
             List<String> steps,
             List<Violation> refusals,
             Optional<List<Violation>> brokenQueries,
-            List<String> graphs) {}
+            List<String> graphs,
+            Optional<List<Violation>> confirmations) {
+        /** The same plan for other graphs. */
+        public GraphPlan of(List<String> others) {
+            return new GraphPlan(steps, refusals, brokenQueries, others, confirmations);
+        }
+    }
 
     /**
      * The plans of a page of graphs. {@code next} is the position of the next page.
@@ -129,24 +137,17 @@ public record Schema(
     public record GraphPlans(List<GraphPlan> plans, Optional<String> next) {
         /** Groups graphs by their plans. */
         public static final class Groups {
-            private final Map<List<?>, List<String>> names = new LinkedHashMap<>();
-            private final Map<List<?>, GraphPlan> first = new LinkedHashMap<>();
+            private final Map<GraphPlan, List<String>> names = new LinkedHashMap<>();
 
             public void add(GraphPlan plan) {
-                List<?> key = List.of(plan.steps(), plan.refusals(), plan.brokenQueries());
-                first.putIfAbsent(key, plan);
-                names.computeIfAbsent(key, _ -> new ArrayList<>()).addAll(plan.graphs());
+                names.computeIfAbsent(plan.of(List.of()), _ -> new ArrayList<>())
+                        .addAll(plan.graphs());
             }
 
             /** The groups in the order in which they were found. */
             public List<GraphPlan> plans() {
-                return first.entrySet().stream()
-                        .map(each ->
-                                new GraphPlan(
-                                        each.getValue().steps(),
-                                        each.getValue().refusals(),
-                                        each.getValue().brokenQueries(),
-                                        names.getOrDefault(each.getKey(), List.of())))
+                return names.entrySet().stream()
+                        .map(each -> each.getKey().of(each.getValue()))
                         .toList();
             }
         }
@@ -242,6 +243,7 @@ public record Schema(
      *     002_fill.cypher} and {@code checks/priced.cypher}; at most 2,000 files and 2 MiB
      * @param on the branch of each graph. Default: {@code main}.
      * @param after for a plan, {@code next} of the previous page
+     * @param upstream what the directory's {@code source.json} leaves open
      */
     public record ChangeGraphs(
             @Constraint(max = 100, examples = "cust/*") String graphs,
@@ -249,9 +251,63 @@ public record Schema(
             Optional<String> file,
             Optional<Map<String, String>> files,
             Optional<String> on,
-            Optional<String> after) {
+            Optional<String> after,
+            Optional<SourceParameters> upstream) {
+        /** For a directory whose source needs no parameters. */
+        public ChangeGraphs(
+                String graphs,
+                Optional<String> schema,
+                Optional<String> file,
+                Optional<Map<String, String>> files,
+                Optional<String> on,
+                Optional<String> after) {
+            this(graphs, schema, file, files, on, after, Optional.empty());
+        }
+
+        public ChangeGraphs with(Optional<SourceParameters> other) {
+            return new ChangeGraphs(graphs, schema, file, files, on, after, other);
+        }
+
         public String source() {
             return file.filter(name -> !name.isEmpty()).orElse("schema");
+        }
+    }
+
+    /**
+     * The parameters of the {@code source.json} of a directory. With {@code where} or {@code
+     * allRows}, the request names one graph, and creates it if it does not exist.
+     *
+     * @param address replaces that of the file
+     * @param password the database password, for the graphs whose source changes; stored encrypted,
+     *     and never returned. Default: that of the other sources with the address
+     * @param where the graph's value of the file's {@code tenantColumn}. Default: each graph keeps
+     *     its own, and one without a source gets none
+     * @param allRows whether the graph gets the source of a file without a {@code tenantColumn}
+     * @param confirm whether graphs may receive more than before, and lose properties and
+     *     annotations
+     */
+    public record SourceParameters(
+            Optional<String> address,
+            Optional<String> password,
+            Optional<Source.Filter> where,
+            Optional<Boolean> allRows,
+            Optional<Boolean> confirm) {
+        public static final SourceParameters NONE =
+                new SourceParameters(
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty());
+
+        /** Whether they say which rows one graph gets. */
+        public boolean namesRows() {
+            return where.isPresent() || allRows.orElse(false);
+        }
+
+        @Override
+        public String toString() {
+            return List.of(address, where, allRows, confirm).toString();
         }
     }
 }

@@ -17,8 +17,13 @@ public interface SourceEndpoints {
      * The request of {@link #LIST_SOURCES}.
      *
      * @param graph list only the source of this graph
+     * @param match a pattern of graph names, in which {@code *} stands for any characters
      */
-    record ListSourcesRequest(Optional<String> graph, PageRequest page) {}
+    record ListSourcesRequest(Optional<String> graph, Optional<String> match, PageRequest page) {
+        public ListSourcesRequest(Optional<String> graph, PageRequest page) {
+            this(graph, Optional.empty(), page);
+        }
+    }
 
     /**
      * Reads the catalog or the files, and proposes a mapping and a schema. Requires the right to

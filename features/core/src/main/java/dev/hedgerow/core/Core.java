@@ -11,6 +11,7 @@ import dev.hedgerow.core.access.Privilege;
 import dev.hedgerow.core.access.Quotas;
 import dev.hedgerow.core.access.SignIns;
 import dev.hedgerow.core.apply.ApplyResource;
+import dev.hedgerow.core.apply.DeployedSource;
 import dev.hedgerow.core.branch.BranchExpiry;
 import dev.hedgerow.core.branch.BranchResource;
 import dev.hedgerow.core.branch.CommitResource;
@@ -137,7 +138,7 @@ public final class Core {
                         () -> cluster.map(_ -> new Ids(environment).body()));
         apply =
                 new ApplyResource(
-                        engine, authorizer, databases, catalog, schemas, operationResource);
+                        engine, authorizer, databases, catalog, schemas, operationResource, egress);
         cypher = new CypherResource(engine, authorizer, databases, staleness, transactions);
 
         storage =
@@ -246,6 +247,11 @@ public final class Core {
 
     public SchemaResource schemas() {
         return schemas;
+    }
+
+    /** Sets what reads the source of a directory, before the server serves. */
+    public void deploySourcesWith(DeployedSource.Parser parser) {
+        apply.deploySourcesWith(parser);
     }
 
     /** The operation that changes the matching graphs of this cell. */

@@ -80,7 +80,11 @@ final class FleetMigration implements OperationType<Request> {
                                                             "child of " + start.parent());
                                     OperationId child =
                                             operations.enqueue(tx, local, start.request(), origin);
-                                    operations.putInput(tx, child, start.input());
+                                    operations.putInput(
+                                            tx,
+                                            child,
+                                            start.input()
+                                                    .withPassword(core.egress().secrets()::seal));
                                     return child;
                                 }));
         link.serve(
@@ -181,7 +185,12 @@ final class FleetMigration implements OperationType<Request> {
 
     private Children start(Request request, Survey survey, Steps steps) {
         ApplyInput input = core.operations().input(steps.id(), ApplyInput.class).orElseThrow();
-        var start = new Start(request, input, steps.origin().actor(), steps.id());
+        var start =
+                new Start(
+                        request,
+                        input.withPassword(core.egress().secrets()::open),
+                        steps.origin().actor(),
+                        steps.id());
         var asked =
                 FanOut.ask(
                         core.environment().threads(),

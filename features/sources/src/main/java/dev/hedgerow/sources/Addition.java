@@ -18,9 +18,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A planned source for a graph. */
+/**
+ * A planned source for a graph.
+ *
+ * @param mayMigrate whether its first snapshot may drop, convert and take over
+ */
 record Addition(
-        SourceContext context, Graph graph, Upstream upstream, Policy policy, Proposal proposal) {
+        SourceContext context,
+        Graph graph,
+        Upstream upstream,
+        Policy policy,
+        Proposal proposal,
+        boolean mayMigrate) {
     private static final int NOTES_MAX = 100;
 
     /**
@@ -61,16 +70,21 @@ record Addition(
                                 .map(each -> each.definition().layouts())
                                 .orElse(Map.of()),
                         plan.notes().stream().limit(NOTES_MAX).toList(),
-                        policy.replace(),
+                        mayMigrate,
                         Optional.of(proposal.selection().growing())),
                 context.now());
     }
 
+    /** What the graph would receive beyond the choices so far. */
+    List<Violation> widening(Reader reader) {
+        return SourceStore.latest(reader, graph.id().value())
+                .map(each -> proposal.selection().beyond(each.selection()))
+                .orElseGet(() ->
+                        forgottenFilter(reader instanceof Transaction tx ? tx.snapshot() : reader));
+    }
+
     private void requireConfirmation(Transaction tx) {
-        List<Violation> more =
-                SourceStore.latest(tx, graph.id().value())
-                        .map(each -> proposal.selection().beyond(each.selection()))
-                        .orElseGet(() -> forgottenFilter(tx.snapshot()));
+        List<Violation> more = widening(tx);
         if (!more.isEmpty() && !policy.isConfirmed()) {
             throw HedgerowException.refused(
                     Failure.CONFIRMATION_REQUIRED,

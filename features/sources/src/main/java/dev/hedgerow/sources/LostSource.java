@@ -7,7 +7,10 @@ import dev.hedgerow.store.Reader;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
-/** Warns the readers of a graph whose source went with a deletion or a restore. */
+/**
+ * Warns the readers of a graph whose source went with a deletion, or with a restore that it cannot
+ * feed.
+ */
 final class LostSource implements Staleness.Upstream {
     static final String ADVICE =
             "add it again with 'hedgerow source add --replace', or confirm that with 'hedgerow source remove'";

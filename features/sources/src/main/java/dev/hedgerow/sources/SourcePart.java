@@ -1,11 +1,14 @@
 package dev.hedgerow.sources;
 
+import dev.hedgerow.connectors.SourceSchema;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.route.JsonRecords;
 import dev.hedgerow.database.ErasureReport.Copy;
 import dev.hedgerow.database.host.GraphPart;
+import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Erasure;
 import dev.hedgerow.graph.Graph.CatalogEntry;
+import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
@@ -13,11 +16,17 @@ import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.operations.State;
 import dev.hedgerow.operations.Steps;
+import dev.hedgerow.schema.ManagedSchema;
+import dev.hedgerow.schema.Schema;
+import dev.hedgerow.schema.Schemas;
+import dev.hedgerow.sources.SourceStore.Definition;
 import dev.hedgerow.sources.SourceStore.Settings;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Tuple;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -56,24 +65,67 @@ record SourcePart(Core core) implements GraphPart, GraphPart.State, GraphPart.Ne
         var _ = SourceStore.remove(tx, graph);
     }
 
-    /** Its checkpoint describes rows that the restored graph need not have. */
+    /**
+     * The successor keeps the source, but not the checkpoint, which describes rows that it need not
+     * have. Its witness is disproved, so {@link Divergence} guards the next snapshot.
+     */
     @Override
     public List<Omission> replaced(Transaction tx, CatalogEntry graph, GraphId successor) {
-        SourceStore.lose(
+        String id = graph.id().value();
+        String next = successor.value();
+        Instant now = core.store().time();
+        SourceStore.lose(tx, id, next, Optional.of("restored"), now);
+        Settings settings = SourceStore.SETTINGS.find(tx, id).orElse(null);
+        if (settings == null) {
+            return List.of();
+        }
+        Definition old = SourceStore.require(SourceStore.DEFINITION, tx, id);
+        Schema declared = declared(old, successor).orElse(null);
+        if (declared == null) {
+            return List.of(
+                    new Omission(
+                            "source",
+                            "The graph no longer follows %s, because its schema does not fit that source: add the source again with --replace, which keeps its filter and mapping"
+                                    .formatted(settings.address())));
+        }
+        SourceStore.put(
                 tx,
-                graph.id().value(),
-                successor.value(),
-                Optional.of("restored"),
-                core.store().time());
-        return SourceStore.SETTINGS
-                .find(tx, graph.id().value())
-                .map(each ->
-                        new Omission(
-                                "source",
-                                "The graph no longer follows %s: add the source again with --replace, which keeps its filter and mapping"
-                                        .formatted(each.address())))
-                .stream()
-                .toList();
+                next,
+                settings,
+                new Definition(
+                        old.tables(),
+                        Schemas.print(declared),
+                        old.layouts(),
+                        old.notes(),
+                        old.mayMigrate(),
+                        old.growing()),
+                now);
+        SourceStore.raiseDemand(tx, next, "the graph was restored", now, Duration.ZERO);
+        SourceStore.pauseOfUser(tx, id).ifPresent(each -> SourceStore.PAUSE.put(tx, next, each));
+        SourceStore.SKIPPED.find(tx, id).ifPresent(each -> SourceStore.SKIPPED.put(tx, next, each));
+        SourceStore.DEPLOYED
+                .find(tx, id)
+                .ifPresent(each -> SourceStore.DEPLOYED.put(tx, next, each));
+        Graphs.reserve(tx, successor, new SourceSchema(declared).names());
+        return List.of();
+    }
+
+    /** The parts of the source that a restored graph has; empty if it is open, or lacks a key. */
+    private Optional<Schema> declared(Definition source, GraphId restored) {
+        Schema schema = core.graphs().findUnlisted(restored).orElseThrow().schema(Branch.MAIN);
+        try {
+            return Optional.of(
+                            new ManagedSchema(
+                                    SourceSchema.parse(source.schema()).declared(), schema))
+                    .filter(_ -> !schema.isOpen())
+                    .map(each ->
+                            each.complete("source", Schemas.TYPED, ManagedSchema.Age.RECORDED));
+        } catch (HedgerowException e) {
+            if (e.failure() != Failure.SCHEMA_INVALID) {
+                throw e;
+            }
+            return Optional.empty();
+        }
     }
 
     @Override

@@ -20,6 +20,7 @@ import dev.hedgerow.core.route.IdempotentExecutor;
 import dev.hedgerow.core.route.Parameters;
 import dev.hedgerow.core.route.ResponseFormats;
 import dev.hedgerow.core.route.Route;
+import dev.hedgerow.database.host.GraphPattern;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.kernel.Digests;
@@ -107,6 +108,10 @@ final class SourceResource {
                         (principal, graph, branch) -> request("verify", principal, graph, branch));
     }
 
+    SourcePlanner planner() {
+        return planner;
+    }
+
     List<Route> routes() {
         return List.of(
                 Route.of(SourceEndpoints.LIST_SOURCES, this::list),
@@ -172,7 +177,7 @@ final class SourceResource {
     /**
      * Completes a request with the password of its connection, and with what a replacement keeps.
      */
-    private Upstream upstream(
+    Upstream upstream(
             Principal principal,
             Source.Upstream body,
             Optional<SourceStore.Settings> replaced,
@@ -285,7 +290,8 @@ final class SourceResource {
                         upstream,
                         policy,
                         planner.plan(
-                                principal, upstream, replaced.map(SourceStore.Latest::selection)));
+                                principal, upstream, replaced.map(SourceStore.Latest::selection)),
+                        policy.replace());
         var _ =
                 once.of(new GraphId(id))
                         .execute(
@@ -329,7 +335,7 @@ final class SourceResource {
         return "add source %s %s".formatted(id, HexFormat.of().formatHex(Digests.sha256(request)));
     }
 
-    private static Policy policy(Source.AddSource body) {
+    static Policy policy(Source.AddSource body) {
         long quiet = body.quietMs().orElse(Math.min(QUIET_MS, body.limitMs().orElse(LIMIT_MS)));
         long limit = body.limitMs().orElse(Math.max(quiet, LIMIT_MS));
         require(
@@ -361,6 +367,7 @@ final class SourceResource {
                                         .graph(principal, Privilege.READ, READ_SOURCES, name)
                                         .id()
                                         .value()));
+        var pattern = new GraphPattern(request.match().orElse("*"));
         List<Source> page =
                 context.read(now ->
                         withSource(now, only)
@@ -369,6 +376,7 @@ final class SourceResource {
                                 .map(id -> core.graphs().entry(now, id))
                                 .filter(each ->
                                         each.tenant().equals(principal.tenant())
+                                                && pattern.matches(each.name())
                                                 && each.name()
                                                                 .compareTo(
                                                                         request.page()

@@ -67,6 +67,8 @@ public final class SourceStore {
             new JsonRecords<>(SPACE, "verification", Verification.class);
     static final JsonRecords<Verified> VERIFIED =
             new JsonRecords<>(SPACE, "verified", Verified.class);
+    static final JsonRecords<Deployed> DEPLOYED =
+            new JsonRecords<>(SPACE, "deployed", Deployed.class);
     static final JsonRecords<Lost> LOST = new JsonRecords<>(SPACE, "lost", Lost.class);
     static final JsonRecords<Feed> FEED = new JsonRecords<>(SPACE, "feed", Feed.class);
     public static final JsonRecords<Heartbeat> HEARTBEAT =
@@ -89,7 +91,8 @@ public final class SourceStore {
                     PIN,
                     DOUBT,
                     VERIFICATION,
-                    VERIFIED);
+                    VERIFIED,
+                    DEPLOYED);
 
     private static final int FEEDS_MAX = 64;
     private static final int SKIPPED_MAX = 1_000;
@@ -134,6 +137,11 @@ public final class SourceStore {
             boolean allowProtected) {
         Settings withPassword(String other) {
             return new Settings(address, other, slot, tenant, quiet, limit, allowProtected);
+        }
+
+        Settings withDelays(Duration otherQuiet, Duration otherLimit) {
+            return new Settings(
+                    address, password, slot, tenant, otherQuiet, otherLimit, allowProtected);
         }
 
         /** Whether the other is the same source, perhaps with a new password. */
@@ -258,6 +266,9 @@ public final class SourceStore {
     record Verification(long demand) {}
 
     record Verified(Instant time, Counts differences) {}
+
+    /** The {@link SourceFile} that has defined the source. */
+    record Deployed(String digest) {}
 
     /**
      * The last source of a graph that has none.
@@ -466,6 +477,10 @@ public final class SourceStore {
         PAUSE.put(tx, graph, new Pause(now, true, Optional.empty()));
     }
 
+    static Optional<Pause> pauseOfUser(Reader reader, String graph) {
+        return PAUSE.find(reader, graph).filter(each -> !each.isFailure());
+    }
+
     /** Ends a pause and the back-off. */
     public static void resume(Transaction tx, String graph) {
         PAUSE.find(tx, graph)
@@ -590,7 +605,8 @@ public final class SourceStore {
                         now,
                         now,
                         before.isEmpty() ? "the source is new" : "the source was replaced"));
-        List.of(SKIPPED, DOUBT, VERIFICATION, LOST).forEach(each -> each.delete(tx, graph));
+        List.of(SKIPPED, DOUBT, VERIFICATION, LOST, DEPLOYED)
+                .forEach(each -> each.delete(tx, graph));
         resume(tx, graph);
     }
 

@@ -44,11 +44,7 @@ record SourceViews(SourceContext context) {
         if (lost.isEmpty()) {
             var _ = SourceStore.require(SourceStore.SETTINGS, now, id);
         }
-        Optional<Period> behind =
-                lost.map(it ->
-                                new Period(
-                                        it.since(), Optional.empty(), LostSource.reason(it), true))
-                        .or(() -> SourceLag.of(now, id, settings, context.core().store().time()));
+        Optional<Source.Period> behind = behind(now, graph);
         Optional<String> slot = settings.slot().filter(_ -> lost.isEmpty());
         Optional<Heartbeat> beat = slot.flatMap(each -> SourceStore.HEARTBEAT.find(now, each));
         State state = lost.isPresent() ? State.LOST : state(now, id, behind.isPresent());
@@ -57,7 +53,7 @@ record SourceViews(SourceContext context) {
                 settings.address(),
                 ResponseFormats.word(settings.mode()),
                 ResponseFormats.word(state),
-                behind.map(SourceViews::view),
+                behind,
                 settings.tenant().map(each -> new Source.Filter(each.column(), each.value())),
                 settings.quiet().toMillis(),
                 settings.limit().toMillis(),
@@ -83,6 +79,22 @@ record SourceViews(SourceContext context) {
                         .toList(),
                 SourceStore.VERIFIED.find(now, id).map(SourceViews::view),
                 withMapping ? Optional.of(Mappings.toJson(definition.tables())) : Optional.empty());
+    }
+
+    /** Empty also for a graph without a source. */
+    Optional<Source.Period> behind(Reader now, Graph.CatalogEntry graph) {
+        String id = graph.id().value();
+        if (Clones.isClone(now, id)) {
+            return Clones.behind(now, id);
+        }
+        return SourceStore.lost(now, id)
+                .map(it -> new Period(it.since(), Optional.empty(), LostSource.reason(it), true))
+                .or(() ->
+                        SourceStore.SETTINGS
+                                .find(now, id)
+                                .flatMap(each ->
+                                        SourceLag.of(now, id, each, context.core().store().time())))
+                .map(SourceViews::view);
     }
 
     private static State state(Reader now, String id, boolean isBehind) {

@@ -49,9 +49,11 @@ public final class Sources implements Feature {
         core.staleness().add(new LostSource());
         core.schemas().managed().declareWith(Sources::declared);
         clones = new Clones(core, reviews, isManaged);
-        routes =
-                Feature.join(
-                        Stream.of(new SourceResource(core, refresh).routes(), clones.routes()));
+        core.catalog().onSourceLag(new SourceViews(context)::behind);
+        var resource = new SourceResource(core, refresh);
+        core.deploySourcesWith((caller, text, given, branch) ->
+                new SourceRollout(context, resource, caller, text, given, branch, workers > 1));
+        routes = Feature.join(Stream.of(resource.routes(), clones.routes()));
     }
 
     /** A lost source counts, because its return needs the rows that have annotations. */

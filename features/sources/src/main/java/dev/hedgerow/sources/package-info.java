@@ -19,7 +19,8 @@
  *       flag is ever cleared.
  * </ol>
  *
- * <p>{@code SourceStore} has the stored format.
+ * <p>{@code SourceRollout} gives graphs the source of a directory of migrations. {@code
+ * SourceStore} has the stored format.
  */
 @NullMarked
 package dev.hedgerow.sources;

@@ -4,14 +4,17 @@ import dev.hedgerow.api.Schema;
 import dev.hedgerow.cli.session.GraphAddress;
 import dev.hedgerow.cli.session.InputFiles;
 import dev.hedgerow.cli.session.Session;
+import dev.hedgerow.cli.session.SourceOptions;
 import dev.hedgerow.cli.session.UsageErrors;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -19,6 +22,21 @@ import picocli.CommandLine.Parameters;
 public final class ApplyCommand {
     /** More than a server accepts. It keeps a wrong directory out of memory. */
     private static final long BYTES_MAX = 16 << 20;
+
+    /** The parameters of the directory's source. */
+    static final class SourceFlags {
+        @Option(names = "--where", paramLabel = "COLUMN=VALUE")
+        Optional<String> where = Optional.empty();
+
+        @Option(names = "--all-rows")
+        boolean allRows;
+
+        @Option(names = "--address", paramLabel = "ADDRESS")
+        Optional<String> address = Optional.empty();
+
+        @Option(names = "--yes")
+        boolean isConfirmed;
+    }
 
     private final Session session;
     private final Map<String, String> files = new TreeMap<>();
@@ -33,7 +51,8 @@ public final class ApplyCommand {
             @Parameters(paramLabel = "PATTERN[@BRANCH]") GraphAddress address,
             @Parameters(paramLabel = "DIR") Path directory,
             @Option(names = "--dry-run") boolean dryRun,
-            @Option(names = "--no-wait") boolean noWait)
+            @Option(names = "--no-wait") boolean noWait,
+            @Mixin SourceFlags flags)
             throws IOException {
         if (dryRun && noWait) {
             throw UsageErrors.of("Cannot combine --dry-run with --no-wait");
@@ -51,9 +70,36 @@ public final class ApplyCommand {
                         Optional.empty(),
                         Optional.of(files),
                         Optional.of(address.branch()),
-                        Optional.empty());
+                        Optional.empty(),
+                        parameters(flags, flags.isConfirmed));
         var commands = new SchemaCommands(session);
-        return dryRun ? commands.planGraphs(change) : commands.applyToGraphs(change, true, noWait);
+        if (dryRun) {
+            return commands.planGraphs(change);
+        }
+        if (files.containsKey(SourceOptions.FILE) && !flags.isConfirmed) {
+            List<Schema.GraphPlan> asking =
+                    session.server().graphs().planSchema(change, _ -> {}).stream()
+                            .filter(plan -> plan.confirmations().isPresent())
+                            .toList();
+            if (!asking.isEmpty()
+                    && !Confirmation.toApply(session, () -> asking.forEach(commands::print))) {
+                return 1;
+            }
+            change = change.with(parameters(flags, !asking.isEmpty()));
+        }
+        return commands.applyToGraphs(change, true, noWait);
+    }
+
+    private Optional<Schema.SourceParameters> parameters(SourceFlags flags, boolean isConfirmed) {
+        boolean hasSource = files.containsKey(SourceOptions.FILE);
+        return Optional.of(
+                        new Schema.SourceParameters(
+                                flags.address,
+                                session.variable(SourceOptions.PASSWORD).filter(_ -> hasSource),
+                                flags.where.map(SourceOptions::filter),
+                                Optional.of(flags.allRows),
+                                Optional.of(isConfirmed)))
+                .filter(each -> hasSource || each.namesRows() || each.address().isPresent());
     }
 
     private void read(Path directory, String prefix) throws IOException {

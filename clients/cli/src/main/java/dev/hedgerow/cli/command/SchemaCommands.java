@@ -248,7 +248,7 @@ public final class SchemaCommands {
         return plans;
     }
 
-    private void print(Schema.GraphPlan plan) {
+    void print(Schema.GraphPlan plan) {
         String graphs = TextFormat.plural(plan.graphs().size(), "graph");
         if (!plan.refusals().isEmpty()) {
             session.print("%s cannot be migrated:".formatted(graphs));
@@ -259,6 +259,12 @@ public final class SchemaCommands {
             session.print(graphs + ":");
             plan.steps().forEach(step -> session.print("  " + step));
             plan.brokenQueries().ifPresent(this::printBroken);
+            plan.confirmations()
+                    .ifPresent(all -> {
+                        session.print(
+                                "This needs a confirmation, because the graphs receive more than before or lose data:");
+                        all.forEach(each -> session.print("  " + each));
+                    });
         }
         session.print("  in " + names(plan.graphs(), plan.graphs().size()));
     }

@@ -2,6 +2,7 @@ package dev.hedgerow.cli.imports;
 
 import dev.hedgerow.cli.session.InputFiles;
 import dev.hedgerow.cli.session.Session;
+import dev.hedgerow.cli.session.SourceOptions;
 import dev.hedgerow.cli.session.UsageErrors;
 import dev.hedgerow.connectors.Connectors;
 import java.io.IOException;
@@ -13,11 +14,12 @@ import java.util.Optional;
 import picocli.CommandLine.Option;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The options that choose the tables and rows of a database. */
 final class DatabaseOptions {
-    static final String PASSWORD = "HEDGEROW_SOURCE_PASSWORD";
+    static final String PASSWORD = SourceOptions.PASSWORD;
 
     @Option(names = "--tables", paramLabel = "TABLE", split = ",")
     List<String> tables = new ArrayList<>();
@@ -39,11 +41,14 @@ final class DatabaseOptions {
             throw UsageErrors.of("Specify either --tables or --mapping");
         }
         try {
+            var json = new JsonMapper();
+            String text = InputFiles.text(file.get());
+            var type = new TypeReference<List<Map<String, Object>>>() {};
+            JsonNode inSource = json.readTree(text).path("mapping");
             return Optional.of(
-                    new JsonMapper()
-                            .readValue(
-                                    InputFiles.text(file.get()),
-                                    new TypeReference<List<Map<String, Object>>>() {}));
+                    inSource.isArray() && inSource.valueStream().allMatch(JsonNode::isObject)
+                            ? json.treeToValue(inSource, type)
+                            : json.readValue(text, type));
         } catch (JacksonException e) {
             throw UsageErrors.of(
                     "Mapping file %s must contain a JSON array of tables: %s, in line %d"

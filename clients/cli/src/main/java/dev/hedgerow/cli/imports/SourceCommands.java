@@ -1,5 +1,6 @@
 package dev.hedgerow.cli.imports;
 
+import dev.hedgerow.api.OfGraph;
 import dev.hedgerow.api.Source;
 import dev.hedgerow.api.SourceEndpoints;
 import dev.hedgerow.api.SourceEndpoints.AddSourceRequest;
@@ -8,6 +9,7 @@ import dev.hedgerow.api.SourceEndpoints.ListSourcesRequest;
 import dev.hedgerow.cli.command.Confirmation;
 import dev.hedgerow.cli.session.PlainCommand;
 import dev.hedgerow.cli.session.Session;
+import dev.hedgerow.cli.session.SourceOptions;
 import dev.hedgerow.cli.session.UsageErrors;
 import dev.hedgerow.cli.terminal.ProgressBar;
 import dev.hedgerow.cli.terminal.Table;
@@ -16,16 +18,22 @@ import dev.hedgerow.client.ClientException;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Units;
+import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.Schemas;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -48,18 +56,13 @@ public final class SourceCommands implements PlainCommand.Group {
         Optional<String> tenant = Optional.empty();
 
         Source.Upstream of(Session session, String address) throws IOException {
-            if (tenant.filter(each -> !each.contains("=")).isPresent()) {
-                throw UsageErrors.of(
-                        "--where must be COLUMN=VALUE, got '%s'".formatted(tenant.orElseThrow()));
-            }
             return new Source.Upstream(
                     address,
                     DatabaseOptions.password(session, address),
                     mode,
                     Optional.of(database.tables),
                     database.mapping(),
-                    tenant.map(each -> each.split("=", 2))
-                            .map(pair -> new Source.Filter(pair[0], pair[1])));
+                    tenant.map(SourceOptions::filter));
         }
     }
 
@@ -87,14 +90,17 @@ public final class SourceCommands implements PlainCommand.Group {
             @Option(names = "--save", paramLabel = "FILE") Optional<Path> save,
             @Mixin UpstreamOptions options)
             throws IOException {
-        Source.Plan plan =
-                session.server().call(SourceEndpoints.PLAN_SOURCE, options.of(session, address));
+        Source.Upstream upstream = options.of(session, address);
+        Source.Plan plan = session.server().call(SourceEndpoints.PLAN_SOURCE, upstream);
         if (save.isPresent()) {
             Files.writeString(
                     save.get(),
                     new JsonMapper()
                                     .writerWithDefaultPrettyPrinter()
-                                    .writeValueAsString(plan.mapping())
+                                    .writeValueAsString(
+                                            save.get().endsWith(SourceOptions.FILE)
+                                                    ? deployed(upstream, plan)
+                                                    : plan.mapping())
                             + "\n");
         }
         requireNoProblems(
@@ -106,6 +112,18 @@ public final class SourceCommands implements PlainCommand.Group {
                     session.lines(plan.schema().orElseThrow().stripTrailing());
                     plan.notes().forEach(each -> session.print("// " + each));
                 });
+    }
+
+    /** The file for the directory of {@code apply}. */
+    private static Map<String, Object> deployed(Source.Upstream upstream, Source.Plan plan) {
+        var members = new LinkedHashMap<String, Object>();
+        members.put("address", upstream.address());
+        upstream.where().ifPresent(each -> members.put("tenantColumn", each.column()));
+        upstream.mode().ifPresent(each -> members.put("mode", each));
+        if (!plan.mapping().isEmpty()) {
+            members.put("mapping", plan.mapping());
+        }
+        return members;
     }
 
     private static void requireNoProblems(Source.Plan plan, String advice) {
@@ -174,7 +192,7 @@ public final class SourceCommands implements PlainCommand.Group {
             }
             added = add(graph, request.apply(true));
         }
-        return await(added, this::print);
+        return session.answer(await(added), this::print);
     }
 
     private Source add(String graph, Source.AddSource request) {
@@ -212,63 +230,157 @@ public final class SourceCommands implements PlainCommand.Group {
                             print(source);
                             source.verification().ifPresent(this::print);
                             printFailure(source);
-                        }),
-                PlainCommand.of("remove", SourceEndpoints.REMOVE_SOURCE)
-                        .saying(source -> "Removed the source of " + source.graph()));
+                        }));
     }
 
     @Command(name = "list")
-    int list() {
-        List<Source> sources =
-                session
-                        .server()
-                        .pages(
-                                SourceEndpoints.LIST_SOURCES,
-                                page -> new ListSourcesRequest(Optional.empty(), page))
-                        .stream()
-                        .flatMap(page -> page.sources().stream())
-                        .toList();
+    int list(@Parameters(arity = "0..1", paramLabel = "PATTERN") Optional<String> pattern) {
+        return session.answer(matching(pattern), this::print);
+    }
+
+    private List<Source> matching(Optional<String> pattern) {
+        return session
+                .server()
+                .pages(
+                        SourceEndpoints.LIST_SOURCES,
+                        page -> new ListSourcesRequest(Optional.empty(), pattern, page))
+                .stream()
+                .flatMap(page -> page.sources().stream())
+                .toList();
+    }
+
+    private void print(List<Source> sources) {
         Table table = Table.of("GRAPH", "ADDRESS", "MODE", "STATE");
         sources.forEach(each -> table.row(each.graph(), each.address(), each.mode(), state(each)));
-        return session.answer(sources, _ -> session.table(table, "There are no sources."));
+        session.table(table, "There are no sources.");
+    }
+
+    @Command(name = "remove")
+    int remove(@Parameters(paramLabel = "GRAPH") String graph) {
+        Function<String, Source.Removed> remove =
+                name -> session.server().call(SourceEndpoints.REMOVE_SOURCE, new OfGraph(name));
+        Consumer<Source.Removed> print =
+                each -> session.print("Removed the source of " + each.graph());
+        if (!graph.contains("*")) {
+            return session.answer(remove.apply(graph), print);
+        }
+        var failures = new ArrayList<Violation>();
+        List<Source.Removed> removed =
+                each(chosen(graph, "remove"), failures, source -> remove.apply(source.graph()));
+        return ended(session.answer(removed, all -> all.forEach(print)), failures);
     }
 
     @Command(name = "touch")
     int touch(@Parameters(paramLabel = "GRAPH") String graph) {
-        return session.answer(change(graph, "touch"), this::print);
+        return steer(graph, "touch");
     }
 
     @Command(name = "pause")
     int pause(@Parameters(paramLabel = "GRAPH") String graph) {
-        return session.answer(change(graph, "pause"), this::print);
+        return steer(graph, "pause");
+    }
+
+    @Command(name = "rebuild")
+    int rebuild(@Parameters(paramLabel = "GRAPH") String graph) {
+        return steer(graph, "rebuild");
+    }
+
+    @Command(name = "migrate")
+    int migrate(@Parameters(paramLabel = "GRAPH") String graph) {
+        return steer(graph, "migrate");
+    }
+
+    @Command(name = "confirm")
+    int confirm(@Parameters(paramLabel = "GRAPH") String graph) {
+        return steer(graph, "confirm");
+    }
+
+    @Command(name = "verify")
+    int verify(@Parameters(paramLabel = "GRAPH") String graph) {
+        return steer(graph, "verify");
     }
 
     @Command(name = "resume")
     int resume(
             @Parameters(paramLabel = "GRAPH") String graph,
             @Option(names = "--skip") boolean skip) {
-        return await(change(graph, skip ? "skip" : "resume"), this::print);
+        return steer(graph, skip ? "skip" : "resume");
     }
 
-    @Command(name = "rebuild")
-    int rebuild(@Parameters(paramLabel = "GRAPH") String graph) {
-        return await(change(graph, "rebuild"), this::print);
+    /** With a pattern, all sources get the action before it waits for the first. */
+    private int steer(String graph, String action) {
+        UnaryOperator<Source> end =
+                Set.of("touch", "pause").contains(action) ? source -> source : this::await;
+        boolean verifies = action.equals("verify");
+        if (!graph.contains("*")) {
+            return session.answer(
+                    end.apply(change(graph, action)),
+                    verifies
+                            ? source -> source.verification().ifPresent(this::print)
+                            : this::print);
+        }
+        var failures = new ArrayList<Violation>();
+        List<Source> begun =
+                each(chosen(graph, action), failures, source -> change(source.graph(), action));
+        List<Source> done = each(begun, failures, end);
+        return ended(
+                session.answer(
+                        done, verifies ? all -> all.forEach(this::printVerified) : this::print),
+                failures);
     }
 
-    @Command(name = "migrate")
-    int migrate(@Parameters(paramLabel = "GRAPH") String graph) {
-        return await(change(graph, "migrate"), this::print);
+    private void printVerified(Source source) {
+        session.print(source.graph() + ":");
+        source.verification().ifPresent(this::print);
     }
 
-    @Command(name = "confirm")
-    int confirm(@Parameters(paramLabel = "GRAPH") String graph) {
-        return await(change(graph, "confirm"), this::print);
+    /** The answer to a failure goes only to the sources that it has paused. */
+    private List<Source> chosen(String pattern, String action) {
+        boolean isAnswer = Set.of("confirm", "skip").contains(action);
+        Predicate<Source.Fault> asks =
+                fault ->
+                        action.equals("skip")
+                                ? !fault.rows().isEmpty()
+                                : fault.code().equals(Failure.CONFIRMATION_REQUIRED.code());
+        List<Source> sources =
+                matching(Optional.of(pattern)).stream()
+                        .filter(each ->
+                                !isAnswer
+                                        || (each.state().equals("paused")
+                                                && each.failure().filter(asks).isPresent()))
+                        .toList();
+        if (sources.isEmpty()) {
+            throw HedgerowException.of(
+                    Failure.NOT_FOUND,
+                    "No graph that matches '%s' has a source%s: see 'hedgerow source list'"
+                            .formatted(pattern, isAnswer ? " that waits for this" : ""));
+        }
+        return sources;
     }
 
-    @Command(name = "verify")
-    int verify(@Parameters(paramLabel = "GRAPH") String graph) {
-        return await(
-                change(graph, "verify"), source -> source.verification().ifPresent(this::print));
+    /** A source that fails does not stop the others. */
+    private static <T> List<T> each(
+            List<Source> sources, List<Violation> failures, Function<Source, T> work) {
+        var results = new ArrayList<T>();
+        for (Source source : sources) {
+            try {
+                results.add(work.apply(source));
+            } catch (ClientException | HedgerowException e) {
+                failures.add(new Violation(source.graph(), String.valueOf(e.getMessage())));
+            }
+        }
+        return results;
+    }
+
+    private static int ended(int code, List<Violation> failures) {
+        if (!failures.isEmpty()) {
+            throw HedgerowException.refused(
+                    Failure.WRONG_STATE,
+                    "The command has failed for %s"
+                            .formatted(TextFormat.plural(failures.size(), "graph")),
+                    failures);
+        }
+        return code;
     }
 
     private void print(Source.Verification verification) {
@@ -299,7 +411,7 @@ public final class SourceCommands implements PlainCommand.Group {
                         new ChangeSourceRequest(graph, new Source.ChangeSource(action)));
     }
 
-    private int await(Source before, Consumer<Source> print) {
+    private Source await(Source before) {
         Source source;
         try (var bar = new ProgressBar(session.terminal(), session.environment().clock())) {
             source =
@@ -326,7 +438,7 @@ public final class SourceCommands implements PlainCommand.Group {
                                     : ". Correct the row or the rule and resume, resume with --skip, or add the source again with another mapping and --replace"),
                     fault.rows());
         }
-        return session.answer(source, print);
+        return source;
     }
 
     private static String state(Source source) {

@@ -65,9 +65,15 @@ public final class ApplyToGraphs implements OperationType<ApplyToGraphs.Request>
      */
     public record Request(String tenant, String pattern, String branch) {}
 
-    /** What one run of the operation does to each graph. Both methods throw to reject a graph. */
+    /** What one run of the operation does to each graph. Its methods throw to reject a graph. */
     public interface Change {
         boolean isPending(GraphId graph);
+
+        /**
+         * Starts background work for a pending graph, before {@link #apply} waits for the first of
+         * its page.
+         */
+        default void prepare(GraphId graph) {}
 
         /** Makes the parts that the graph lacks, and returns whether there were any. */
         boolean apply(GraphId graph);
@@ -232,10 +238,23 @@ public final class ApplyToGraphs implements OperationType<ApplyToGraphs.Request>
         }
     }
 
+    private static void prepare(ListedGraph graph, Change change, Steps steps) {
+        steps.progress().check();
+        try {
+            change.prepare(new GraphId(graph.id()));
+        } catch (HedgerowException e) {
+            // The change fails in the same way, and reports it.
+            throwIfOfTheOperation(e, steps);
+        }
+    }
+
     private Report migrate(GraphPage page, Change change, Steps steps, long done, long total) {
         long changed = 0;
         long unchanged = 0;
         var failures = new FailedGraphs.Groups();
+        page.graphs().stream()
+                .filter(ListedGraph::wasPending)
+                .forEach(each -> prepare(each, change, steps));
         long at = done;
         for (ListedGraph listed : page.graphs()) {
             steps.progress().at(at++, total, "graphs");

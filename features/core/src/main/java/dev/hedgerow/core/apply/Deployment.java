@@ -5,6 +5,7 @@ import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.access.Privilege;
 import dev.hedgerow.core.catalog.ManagedSchemas;
 import dev.hedgerow.core.operation.ApplyInput;
+import dev.hedgerow.core.route.Parameters;
 import dev.hedgerow.core.stored.QueryValidator;
 import dev.hedgerow.cypher.Cancellation;
 import dev.hedgerow.database.host.Access;
@@ -31,6 +32,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -56,6 +58,7 @@ final class Deployment implements ApplyToGraphs.Change {
     private final Optional<Function<ManagedSchema, Schema>> schema;
 
     private final ManagedSchemas managed;
+    private final Optional<DeployedSource> source;
 
     Deployment(
             Engine engine,
@@ -63,16 +66,17 @@ final class Deployment implements ApplyToGraphs.Change {
             Access access,
             ManagedSchemas managed,
             ApplyInput input,
-            String branch,
+            BiFunction<SourceTree, ApplyInput, Optional<DeployedSource>> sources,
             Steps steps) {
         this.engine = engine;
         this.authorizer = authorizer;
         this.access = access;
         this.caller = input.caller();
-        this.branch = branch;
+        this.branch = Parameters.branch(input.change().on());
         this.steps = steps;
         tree = new SourceTree(input.change().files().orElse(Map.of()));
         this.managed = managed;
+        source = sources.apply(tree, input);
         schema =
                 input.change()
                         .schema()
@@ -100,7 +104,13 @@ final class Deployment implements ApplyToGraphs.Change {
 
     @Override
     public boolean isPending(GraphId id) {
-        return isPending(open(id));
+        Graph graph = open(id);
+        return isPending(graph) || source.filter(each -> each.isPending(graph)).isPresent();
+    }
+
+    @Override
+    public void prepare(GraphId id) {
+        source.ifPresent(each -> each.start(open(id)));
     }
 
     private boolean isPending(Graph graph) {
@@ -121,8 +131,15 @@ final class Deployment implements ApplyToGraphs.Change {
         if (Authorizer.mayCommit(caller, graph, branch)) {
             ApplyToGraphs.settleIndexes(graph, branch, steps);
         }
-        if (!isPending(graph)) {
-            return false;
+        // first, because it rejects a directory that does not continue the graph's migrations
+        boolean isPending = isPending(graph);
+        Optional<DeployedSource> changed = source.filter(each -> each.isPending(graph));
+        changed.ifPresent(each -> {
+            each.start(graph);
+            each.await(graph, steps.progress()::check);
+        });
+        if (!isPending) {
+            return changed.isPresent();
         }
         CommitPolicy policy =
                 CommitPolicy.of(_ -> steps.progress().check())
@@ -134,13 +151,18 @@ final class Deployment implements ApplyToGraphs.Change {
 
     private void deploy(CommitPolicy policy, Graph graph) {
         var applied = new ArrayList<>(graph.migrations(branch));
-        for (SourceTree.Step step :
-                tree.pending(applied, graph.schema(branch), () -> managed.of(graph, branch))) {
+        Optional<ManagedSchema> template =
+                source.filter(_ -> tree.after(applied).stream().anyMatch(SourceTree.Step::isSchema))
+                        .flatMap(each -> each.ofTemplate(graph));
+        ManagedSchema first = template.orElseGet(() -> managed.of(graph, branch));
+        for (SourceTree.Step step : tree.pending(applied, graph.schema(branch), first)) {
             Consumer<CommitPolicy> work =
                     step.isSchema()
                             ? recording ->
                                     changeSchema(
-                                            recording, graph, parts -> tree.schema(step, parts))
+                                            recording,
+                                            graph,
+                                            parts -> tree.schema(step, template.orElse(parts)))
                             : recording -> execute(recording, graph, step);
             var migration = new CommitPolicy.Step(branch, applied, step.migration());
             SourceTree.at(

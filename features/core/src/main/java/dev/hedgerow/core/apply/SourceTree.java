@@ -33,7 +33,6 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -63,6 +62,7 @@ final class SourceTree {
 
     private final NavigableMap<Long, Step> steps = new TreeMap<>();
     private final Map<String, SavedQuery> queries = new TreeMap<>();
+    private Optional<String> source = Optional.empty();
 
     /**
      * A migration with its text, which is parsed on demand so that one schema is in memory at a
@@ -138,9 +138,11 @@ final class SourceTree {
             add(query(query.group(2), kind, text));
         } else if (path.matches("queries/[^/]+\\.gq")) {
             Cypher.declarations(text).forEach(each -> add(GqFiles.query(each, each.text())));
+        } else if (path.equals(DeployedSource.FILE)) {
+            source = Optional.of(text);
         } else if (!path.endsWith(".md")) {
             throw Call.invalid(
-                    "Unknown file. Expected NUMBER_NAME.pg, NUMBER_NAME.cypher, queries/NAME.gq, or NAME.cypher in queries, mutations, checks or watched");
+                    "Unknown file. Expected NUMBER_NAME.pg, NUMBER_NAME.cypher, source.json, queries/NAME.gq, or NAME.cypher in queries, mutations, checks or watched");
         }
     }
 
@@ -188,9 +190,19 @@ final class SourceTree {
                 CommitTimestamp.ZERO);
     }
 
+    /** The text of {@link DeployedSource#FILE}. */
+    Optional<String> source() {
+        return source;
+    }
+
+    /** The names of all its queries. */
+    List<String> queryNames() {
+        return List.copyOf(queries.keySet());
+    }
+
     /** Rejects what would fail in every graph, before any has changed. */
     void validate(Queries engine) {
-        if (steps.isEmpty() && queries.isEmpty()) {
+        if (steps.isEmpty() && queries.isEmpty() && source.isEmpty()) {
             throw Call.invalid(
                     "The directory must have a migration or a query, such as 001_schema.pg");
         }
@@ -303,7 +315,7 @@ final class SourceTree {
      * @throws HedgerowException WRONG_STATE if it has had no schema, and the first one removes
      *     something: the graph was probably created from a later schema, or changed by hand
      */
-    List<Step> pending(List<Migration> applied, Schema current, Supplier<ManagedSchema> managed) {
+    List<Step> pending(List<Migration> applied, Schema current, ManagedSchema managed) {
         List<Step> pending = after(applied);
         Optional<Step> first =
                 steps.values().stream()
@@ -313,9 +325,7 @@ final class SourceTree {
         List<SchemaStep> removals =
                 first.stream()
                         .flatMap(step ->
-                                Schemas.evolve(current, schema(step, managed.get()))
-                                        .steps()
-                                        .stream())
+                                Schemas.evolve(current, schema(step, managed)).steps().stream())
                         .filter(SourceTree::removes)
                         .toList();
         if (!removals.isEmpty()) {

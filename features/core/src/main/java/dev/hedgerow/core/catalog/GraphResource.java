@@ -10,6 +10,7 @@ import dev.hedgerow.api.GraphEndpoints.ListGraphsRequest;
 import dev.hedgerow.api.GraphEndpoints.RenameGraphRequest;
 import dev.hedgerow.api.OfGraph;
 import dev.hedgerow.api.PageRequest;
+import dev.hedgerow.api.Source;
 import dev.hedgerow.api.StorageEndpoints;
 import dev.hedgerow.api.StorageEndpoints.UndeleteGraphRequest;
 import dev.hedgerow.api.WriteResult;
@@ -90,6 +91,8 @@ public final class GraphResource {
     private final RankedGraphs ranking;
     private volatile BiFunction<Reader, GraphId, Optional<Outline>> hibernated =
             (_, _) -> Optional.empty();
+    private volatile BiFunction<Reader, CatalogEntry, Optional<Source.Period>> sourceLag =
+            (_, _) -> Optional.empty();
 
     public GraphResource(
             Engine engine,
@@ -124,13 +127,14 @@ public final class GraphResource {
             Map<String, Long> counts,
             Freshness freshness,
             Optional<Operation> lastOperation,
-            boolean isHibernated) {}
+            boolean isHibernated,
+            Optional<Source.Period> behindSource) {}
 
     /** What comes first in a list of graphs. */
     public enum Order {
-        /** Failed operations, then readers that are far behind. */
+        /** Failed operations, then as {@link #BEHIND}. */
         ATTENTION,
-        /** Readers that are far behind. */
+        /** Graphs that are far behind their source, then readers that are far behind. */
         BEHIND,
         /** Many nodes and relationships. */
         SIZE,
@@ -502,14 +506,22 @@ public final class GraphResource {
         }
         Optional<Operation> last =
                 engine.operations().latest(Target.shared("graph", entry.id().value()));
-        return new Summary(
-                entry,
-                outline.schemaVersion(),
-                outline.head(),
-                outline.counts(),
-                outline.freshness(),
-                last,
-                stored.isPresent());
+        try (var now = engine.store().snapshot()) {
+            return new Summary(
+                    entry,
+                    outline.schemaVersion(),
+                    outline.head(),
+                    outline.counts(),
+                    outline.freshness(),
+                    last,
+                    stored.isPresent(),
+                    sourceLag.apply(now, entry));
+        }
+    }
+
+    /** Sets what says since when and why a graph is behind its source. */
+    public void onSourceLag(BiFunction<Reader, CatalogEntry, Optional<Source.Period>> lag) {
+        sourceLag = lag;
     }
 
     /** Sets where the outline of a graph is whose rows are not in the store. */

@@ -72,7 +72,8 @@ public final class GraphViews {
                 summary.lastOperation().map(OperationViews::withoutSteps),
                 summary.isHibernated(),
                 Optional.empty(),
-                recentExecutionMs);
+                recentExecutionMs,
+                summary.behindSource());
     }
 
     /**

@@ -2,6 +2,7 @@ package dev.hedgerow.core.catalog;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.hedgerow.api.Source;
 import dev.hedgerow.core.catalog.GraphResource.Order;
 import dev.hedgerow.core.catalog.GraphResource.Summary;
 import dev.hedgerow.core.usage.UsageLog;
@@ -13,6 +14,7 @@ import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.operations.State;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -61,12 +63,19 @@ final class RankedGraphs {
      * The values of one graph.
      *
      * @param failed whether its last operation failed
+     * @param synced since when it is behind its source; the last instant if it is not
      * @param lag how long its readers have been behind
      * @param rows nodes and relationships of main
      * @param executionMs in the last seven days
      */
     public record Rank(
-            GraphId id, String name, boolean failed, Duration lag, long rows, double executionMs) {}
+            GraphId id,
+            String name,
+            boolean failed,
+            Instant synced,
+            Duration lag,
+            long rows,
+            double executionMs) {}
 
     /**
      * @param summary empty for a graph that was deleted
@@ -83,7 +92,9 @@ final class RankedGraphs {
     }
 
     public static Comparator<Rank> comparator(Order order) {
-        Comparator<Rank> behind = Comparator.comparing(Rank::lag).reversed();
+        Comparator<Rank> behind =
+                Comparator.comparing(Rank::synced)
+                        .thenComparing(Rank::lag, Comparator.reverseOrder());
         Comparator<Rank> failed = Comparator.comparing(Rank::failed).reversed();
         Comparator<Rank> first =
                 switch (order) {
@@ -126,6 +137,7 @@ final class RankedGraphs {
                 graph.entry().id(),
                 graph.entry().name(),
                 graph.lastOperation().filter(last -> last.state() == State.FAILED).isPresent(),
+                graph.behindSource().map(Source.Period::since).orElse(Instant.MAX),
                 graph.freshness().lag(),
                 graph.counts().values().stream().mapToLong(Long::longValue).sum(),
                 used.getOrDefault(graph.entry().id(), 0.0));

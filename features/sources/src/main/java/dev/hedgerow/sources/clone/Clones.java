@@ -436,4 +436,9 @@ public final class Clones implements Feature {
         Clone.CHECKPOINTS.delete(tx, graph.value());
         ClonedGraphs.end(tx, graph);
     }
+
+    /** Since when and why a clone lacks commits of its origin. */
+    public static Optional<Source.Period> behind(Reader reader, String graph) {
+        return Clone.ALL.find(reader, graph).flatMap(ClonePart::behind);
+    }
 }

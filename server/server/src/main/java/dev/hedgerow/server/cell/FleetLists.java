@@ -32,6 +32,7 @@ import dev.hedgerow.kernel.Span;
 import dev.hedgerow.kernel.Tracer;
 import dev.hedgerow.server.rest.RestContext;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -406,8 +407,11 @@ final class FleetLists {
 
     private static Comparator<Graph> order(String word) {
         Comparator<Graph> behind =
-                Comparator.comparingLong(
-                        graph -> graph.freshness().map(each -> each.lagMs()).orElse(0L));
+                Comparator.<Graph, Instant>comparing(graph ->
+                                graph.behindSource().map(Source.Period::since).orElse(Instant.MAX))
+                        .reversed()
+                        .thenComparingLong(
+                                graph -> graph.freshness().map(each -> each.lagMs()).orElse(0L));
         Comparator<Graph> failed =
                 Comparator.comparing(graph ->
                         graph.lastOperation()
@@ -454,13 +458,7 @@ final class FleetLists {
         var groups = new Schema.GraphPlans.Groups();
         end.map(last -> plans.headMap(last, true))
                 .orElse(plans)
-                .forEach((graph, plan) ->
-                        groups.add(
-                                new Schema.GraphPlan(
-                                        plan.steps(),
-                                        plan.refusals(),
-                                        plan.brokenQueries(),
-                                        List.of(graph))));
+                .forEach((graph, plan) -> groups.add(plan.of(List.of(graph))));
         return Reply.ok(new Schema.GraphPlans(groups.plans(), end));
     }
 

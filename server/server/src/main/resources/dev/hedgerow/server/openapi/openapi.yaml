@@ -44,7 +44,7 @@ paths:
       description: "Lists the graphs that the token sees."
       parameters:
         - {name: match, in: query, description: "A pattern of names, in which `*` stands for any characters", schema: {type: string, maxLength: 100}}
-        - {name: sort, in: query, description: "`attention` begins with graphs whose last operation failed, then with those whose readers are behind. `behind` and `size` begin with the largest, and `usage` with the most execution time in the last seven days. These orders look at all graphs, and can be some seconds old.", schema: {type: string, enum: [name, attention, behind, size, usage], default: name}}
+        - {name: sort, in: query, description: "`attention` begins with graphs whose last operation failed, then with those that are behind their source, then with those whose readers are behind. `behind` and `size` begin with the largest, and `usage` with the most execution time in the last seven days. These orders look at all graphs, and can be some seconds old.", schema: {type: string, enum: [name, attention, behind, size, usage], default: name}}
         - {name: limit, in: query, description: "The maximum number of items", schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
         - {name: after, in: query, description: "`next` of the previous page", schema: {type: string}}
       responses:
@@ -1460,6 +1460,7 @@ paths:
       description: "The sources of the graphs that the token sees."
       parameters:
         - {name: graph, in: query, description: "List only the source of this graph", schema: {type: string}}
+        - {name: match, in: query, description: "A pattern of graph names, in which `*` stands for any characters", schema: {type: string}}
         - {name: limit, in: query, description: "The maximum number of items", schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
         - {name: after, in: query, description: "`next` of the previous page", schema: {type: string}}
       responses:
@@ -2948,6 +2949,7 @@ components:
         files: {type: object, additionalProperties: {type: string}, description: "The texts of a directory by relative path, such as `001_shop.pg`, `002_fill.cypher` and `checks/priced.cypher`; at most 2,000 files and 2 MiB"}
         "on": {type: string, description: "The branch of each graph. Default: `main`."}
         after: {type: string, description: "For a plan, `next` of the previous page"}
+        upstream: {$ref: "#/components/schemas/SourceParameters", description: "What the directory's `source.json` leaves open"}
       additionalProperties: false
     ChangeGroup:
       description: "A created or deleted node with its relationships, a moved relationship, the same change of many rows, any other row alone, or a change of something besides rows."
@@ -3737,6 +3739,7 @@ components:
         hibernated: {type: boolean, description: "Whether its rows are in the archive location, until the next request for them"}
         restored: {$ref: "#/components/schemas/RestoreReport", description: "The restore report; only in the response to a restore, or to the load of a dump"}
         recentExecutionMs: {type: number, description: "Only in the order by usage: the execution time of the last seven days, in its current cell"}
+        behindSource: {$ref: "#/components/schemas/SourcePeriod", description: "Since when and why main lacks changes of its source; absent if it is fresh or has none"}
     GraphPage:
       description: "A page of graphs."
       type: object
@@ -3755,6 +3758,7 @@ components:
         refusals: {type: array, items: {$ref: "#/components/schemas/Violation"}}
         brokenQueries: {type: array, items: {$ref: "#/components/schemas/Violation"}, description: "The stored queries that no longer work after it. Absent: none."}
         graphs: {type: array, items: {type: string}, description: "Their names"}
+        confirmations: {type: array, items: {$ref: "#/components/schemas/Violation"}, description: "What a changed source gives or takes only with `confirm`. Absent: nothing."}
     GraphPlans:
       description: "The plans of a page of graphs. `next` is the position of the next page."
       type: object
@@ -5509,6 +5513,16 @@ components:
       properties:
         sources: {type: array, items: {$ref: "#/components/schemas/Source"}}
         next: {type: string}
+    SourceParameters:
+      description: "The parameters of the `source.json` of a directory. With `where` or `allRows`, the request names one graph, and creates it if it does not exist."
+      type: object
+      properties:
+        address: {type: string, description: "Replaces that of the file"}
+        password: {type: string, description: "The database password, for the graphs whose source changes; stored encrypted, and never returned. Default: that of the other sources with the address"}
+        where: {$ref: "#/components/schemas/SourceFilter", description: "The graph's value of the file's `tenantColumn`. Default: each graph keeps its own, and one without a source gets none"}
+        allRows: {type: boolean, description: "Whether the graph gets the source of a file without a `tenantColumn`"}
+        confirm: {type: boolean, description: "Whether graphs may receive more than before, and lose properties and annotations"}
+      additionalProperties: false
     SourcePeriod:
       description: "A time in which a graph was behind its source. It has no end while it lasts."
       type: object
