@@ -353,7 +353,7 @@ public final class PreparedQuery {
             }
             execution.finish();
             if (execution.changes() > 0) {
-                execution.writer().computes(flow().computed());
+                execution.writer().assigns(flow().assignments());
             }
         } catch (StackOverflowError _) {
             throw CypherError.UNSUPPORTED.at(

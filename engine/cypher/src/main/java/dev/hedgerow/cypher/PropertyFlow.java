@@ -6,15 +6,14 @@ import java.util.Set;
  * Where the stored values that a statement reads can end up, as far as its text shows. A value that
  * only filters or orders rows ends up nowhere.
  *
- * @param computed the properties whose new value can depend on their old one
  * @param returned the properties on which a column can depend
  * @param returnsEntities whether a column can have nodes or relationships
  */
-public record PropertyFlow(Set<String> computed, Set<String> returned, boolean returnsEntities) {
+public record PropertyFlow(Assignments assignments, Set<String> returned, boolean returnsEntities) {
     /** In place of a name: the statement chooses the property while it runs, or takes all. */
     public static final String ANY = "*";
 
-    public static final PropertyFlow NONE = new PropertyFlow(Set.of(), Set.of(), false);
+    public static final PropertyFlow NONE = new PropertyFlow(Assignments.NONE, Set.of(), false);
 
     /** Whether the client can get a stored value. */
     public boolean revealsValues() {

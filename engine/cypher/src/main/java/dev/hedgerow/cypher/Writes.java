@@ -1,7 +1,6 @@
 package dev.hedgerow.cypher;
 
 import java.util.List;
-import java.util.Set;
 
 /**
  * What a transaction has to know about the changes of a run.
@@ -11,9 +10,9 @@ import java.util.Set;
  * @param saved the further bytes that they would need with an object for each row
  * @param merged each node and relationship that a {@code MERGE} created, as lists, sets and maps
  *     that are equal for equal patterns
- * @param computed see {@link PropertyFlow#computed}; includes that of nested queries
+ * @param assignments include those of nested queries
  */
 public record Writes(
-        long bytes, long deferred, long saved, List<Object> merged, Set<String> computed) {
-    public static final Writes NONE = new Writes(0, 0, 0, List.of(), Set.of());
+        long bytes, long deferred, long saved, List<Object> merged, Assignments assignments) {
+    public static final Writes NONE = new Writes(0, 0, 0, List.of(), Assignments.NONE);
 }

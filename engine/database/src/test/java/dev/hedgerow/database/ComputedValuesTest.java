@@ -332,6 +332,43 @@ final class ComputedValuesTest {
     }
 
     @Test
+    void sumNeverCountsAConstantTwice() {
+        String second = "MATCH (j:Item {id: 2}) ";
+        List<Consumer<Session>> changes =
+                List.of(
+                        session -> session.run(second + SELL + ", j.stock = 10"),
+                        session -> {
+                            session.run(second + SELL + ", j.name = 'tea'");
+                            session.run(second + "SET j.stock = 10");
+                        },
+                        session -> {
+                            try (var tx = session.begin()) {
+                                tx.run(READ);
+                                tx.run(
+                                        "UNWIND [[1, 4], [2, 10]] AS row MATCH (i:Item {id: row[0]}) SET i.stock = row[1]");
+                                tx.commit();
+                            }
+                        });
+        for (Consumer<Session> change : changes) {
+            create();
+            declare("sum");
+            List.of(branch("a"), main).forEach(change);
+
+            assertThat(conflicts(main.merge("a"))).extracting(Conflict::ours).contains(10L);
+        }
+    }
+
+    @Test
+    void sumCountsEqualValuesOfTransactionsTwice() {
+        declare("sum");
+        List.of(branch("a"), main).forEach(transaction(false, READ));
+
+        merge("a", main);
+
+        assertThat(stock(main)).isEqualTo(3L);
+    }
+
+    @Test
     void otherPoliciesSettleTheConflictToo() {
         declare("min");
         branch("a", SELL);

@@ -90,7 +90,7 @@ final class Update {
         try (Dbms.Savepoint savepoint = call.request().dbms().savepoint()) {
             Result result = workspace.run(() -> attempt(savepoint), call.waitLimit());
             if (observed != null) {
-                workspace.computes(observed.accept());
+                workspace.observed(observed.accept());
             }
             return result;
         }

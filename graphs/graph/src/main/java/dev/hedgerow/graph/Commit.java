@@ -7,6 +7,8 @@ import dev.hedgerow.kernel.ValueMap;
 import dev.hedgerow.store.Key;
 import java.time.Instant;
 import java.util.Base64;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -66,6 +68,9 @@ public record Commit(
         /** Stands for all properties, and so for more than {@link #NAMES_MAX}. */
         public static final String ALL = "*";
 
+        /** In place of a name: some rows can have got a constant for a computed property. */
+        private static final String MIXED = "=";
+
         private static final int NAMES_MAX = 100;
         private static final int CHARACTERS_MAX = 4_096;
 
@@ -74,8 +79,31 @@ public record Commit(
                     computed.size() > NAMES_MAX
                                     || computed.stream().mapToLong(String::length).sum()
                                             > CHARACTERS_MAX
-                            ? Set.of(ALL)
+                            ? Set.of(ALL, MIXED)
                             : computed.isEmpty() ? Set.of() : ValueMap.setOf(computed);
+        }
+
+        /**
+         * The {@link #computed} of a commit that has also written constants to these properties.
+         */
+        public static Set<String> mixed(Set<String> computed) {
+            var names = new HashSet<>(computed);
+            names.add(MIXED);
+            return names;
+        }
+
+        /** The {@link #computed} of a commit that stands for these. */
+        public static Set<String> squashed(Collection<Derivation> commits) {
+            var names = new HashSet<String>();
+            commits.forEach(each -> names.addAll(each.computed));
+            return commits.stream().allMatch(each -> each.computed.equals(names))
+                    ? names
+                    : mixed(names);
+        }
+
+        /** Whether each value that it has given a property is computed. */
+        public boolean onlyComputes(String property) {
+            return computes(property) && !computed.contains(MIXED);
         }
 
         public boolean computes(String property) {

@@ -1,5 +1,6 @@
 package dev.hedgerow.cypher.execution;
 
+import dev.hedgerow.cypher.Assignments;
 import dev.hedgerow.cypher.Counters;
 import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.cypher.GraphWriter;
@@ -52,7 +53,7 @@ public final class CountedWriter implements GraphWriter {
     private final Map<Long, Object> created = new HashMap<>();
 
     private final List<Object> merged = new ArrayList<>();
-    private final Set<String> computed = new HashSet<>();
+    private Assignments assignments = Assignments.NONE;
     private long reserved;
     private long saved;
     private long deferred;
@@ -135,13 +136,13 @@ public final class CountedWriter implements GraphWriter {
         return relationship;
     }
 
-    /** Adds the {@link Writes#computed} properties of a query that uses this writer. */
-    public void computes(Set<String> properties) {
-        computed.addAll(properties);
+    /** Adds the assignments of a query that uses this writer. */
+    public void assigns(Assignments more) {
+        assignments = assignments.and(more);
     }
 
     Writes writes() {
-        return new Writes(reserved, deferred, saved, merged, computed);
+        return new Writes(reserved, deferred, saved, merged, assignments);
     }
 
     private Object end(long node) {

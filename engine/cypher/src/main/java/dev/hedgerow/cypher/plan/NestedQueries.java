@@ -1,7 +1,7 @@
 package dev.hedgerow.cypher.plan;
 
+import dev.hedgerow.cypher.Assignments;
 import dev.hedgerow.cypher.Entities;
-import dev.hedgerow.cypher.PropertyFlow;
 import dev.hedgerow.cypher.ast.Clause;
 import dev.hedgerow.cypher.ast.Definition;
 import dev.hedgerow.cypher.ast.Expression;
@@ -46,14 +46,13 @@ public final class NestedQueries implements NestedQuery.Factory {
     private final SequencedMap<Object, Prepared> plans = new LinkedHashMap<>();
 
     /**
-     * @param computed see {@link PropertyFlow#computed}
-     * @param computedFromEntities the same if a parameter has an entity
+     * @param fromEntities the assignments if a parameter has an entity
      */
     private record Prepared(
             Planned planned,
             List<Expression.Parameter> parameters,
-            Set<String> computed,
-            Set<String> computedFromEntities) {}
+            Assignments assignments,
+            Assignments fromEntities) {}
 
     public NestedQueries(Procedures procedures) {
         this.procedures = procedures;
@@ -92,10 +91,10 @@ public final class NestedQueries implements NestedQuery.Factory {
                         planned.layout());
         if (plan.isUpdate() && writer != null) {
             execution.writeFor(writer);
-            writer.computes(
+            writer.assigns(
                     Entities.anyIn(text.parameters(), _ -> true)
-                            ? prepared.computedFromEntities()
-                            : prepared.computed());
+                            ? prepared.fromEntities()
+                            : prepared.assignments());
         }
         return new Run(plan, execution);
     }
@@ -124,8 +123,8 @@ public final class NestedQueries implements NestedQuery.Factory {
                         procedures,
                         budget),
                 parsed.parameters(),
-                FlowAnalysis.of(query, false).computed(),
-                FlowAnalysis.of(query, true).computed());
+                FlowAnalysis.of(query, false).assignments(),
+                FlowAnalysis.of(query, true).assignments());
     }
 
     private static HedgerowException refused() {

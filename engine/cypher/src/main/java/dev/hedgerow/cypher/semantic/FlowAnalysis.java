@@ -2,6 +2,7 @@ package dev.hedgerow.cypher.semantic;
 
 import static dev.hedgerow.cypher.PropertyFlow.ANY;
 
+import dev.hedgerow.cypher.Assignments;
 import dev.hedgerow.cypher.PropertyFlow;
 import dev.hedgerow.cypher.ast.Clause;
 import dev.hedgerow.cypher.ast.Clause.SetItem;
@@ -112,6 +113,7 @@ public final class FlowAnalysis {
 
     private final Taint parameters;
     private final Set<String> computed = new HashSet<>();
+    private final Set<String> constant = new HashSet<>();
     private Map<String, Taint> variables = new HashMap<>();
 
     /** By property, the reads on which the values depend that the query has assigned to it. */
@@ -131,7 +133,8 @@ public final class FlowAnalysis {
         var analysis = new FlowAnalysis(getsEntities ? Taint.UNKNOWN : Taint.NONE);
         Taint result = all(analysis.columns(query));
         return new PropertyFlow(
-                ValueMap.setOf(analysis.computed),
+                new Assignments(
+                        ValueMap.setOf(analysis.computed), ValueMap.setOf(analysis.constant)),
                 result.reads().stream().map(Read::property).collect(Collectors.toSet()),
                 result.hasEntities());
     }
@@ -179,7 +182,10 @@ public final class FlowAnalysis {
             case Clause.Create(List<Pattern> patterns) -> patterns.forEach(this::create);
             case Clause.Merge(Pattern pattern, var onCreate, var onMatch) -> {
                 create(pattern);
+                // a new entity has no value to overwrite
+                Set<String> before = ValueMap.setOf(constant);
                 onCreate.forEach(this::set);
+                constant.retainAll(before);
                 onMatch.forEach(this::set);
             }
             case Clause.SetProperties(List<SetItem> items) -> items.forEach(this::set);
@@ -274,14 +280,19 @@ public final class FlowAnalysis {
             reads = union(reads, assigned.getOrDefault(read.property(), Set.of()));
         }
         assigned.merge(property, reads, FlowAnalysis::union);
+        boolean isConstant = true;
         for (Read read : reads) {
             if (read.canBeOf(entity)) {
                 if (property.equals(ANY)) {
                     computed.add(read.property());
                 } else if (read.property().equals(ANY) || read.property().equals(property)) {
                     computed.add(property);
+                    isConstant = false;
                 }
             }
+        }
+        if (isConstant) {
+            constant.add(property);
         }
     }
 

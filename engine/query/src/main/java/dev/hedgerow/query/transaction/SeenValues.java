@@ -3,6 +3,7 @@ package dev.hedgerow.query.transaction;
 import static dev.hedgerow.cypher.PropertyFlow.ANY;
 
 import dev.hedgerow.columns.GraphVersion;
+import dev.hedgerow.cypher.Assignments;
 import dev.hedgerow.cypher.Entities;
 import dev.hedgerow.cypher.EntitySet;
 import dev.hedgerow.cypher.GraphData;
@@ -102,7 +103,7 @@ public final class SeenValues implements AutoCloseable {
         private final Map<Entity, Map<String, Object>> fresh = new HashMap<>();
         private final Set<Entity> unpublished = new HashSet<>();
         private final Set<String> unkept = ConcurrentHashMap.newKeySet();
-        private final Set<String> overwritten = new HashSet<>();
+        private final Assignments overwritten = new Assignments(new HashSet<>(), new HashSet<>());
 
         /** By property, the entities that were read. */
         private final Map<String, Set<Entity>> read = new HashMap<>();
@@ -203,12 +204,11 @@ public final class SeenValues implements AutoCloseable {
                         deletes && isKnown
                                 ? current(data, isNode, number, ANY).keySet()
                                 : properties) {
-                    if (own.put(name, Mark.OWN) != Mark.OWN
-                            && !name.equals(ANY)
-                            && isKnown
-                            && requireUnchanged(entity, number, name)
-                            && !deletes) {
-                        overwritten.add(name);
+                    if (own.put(name, Mark.OWN) != Mark.OWN && !name.equals(ANY)) {
+                        boolean isSeen = isKnown && requireUnchanged(entity, number, name);
+                        if (!deletes) {
+                            (isSeen ? overwritten.computed() : overwritten.constant()).add(name);
+                        }
                     }
                 }
             }
@@ -242,10 +242,8 @@ public final class SeenValues implements AutoCloseable {
             }
         }
 
-        /**
-         * Makes it part of the transaction. Returns the seen properties that it has overwritten.
-         */
-        public Set<String> accept() {
+        /** Makes it part of the transaction. Returns what it has overwritten, seen or unseen. */
+        public Assignments accept() {
             hasEnded = true;
             synchronized (SeenValues.this) {
                 publish(fresh.keySet(), this::wasReturned);

@@ -4,6 +4,7 @@ import dev.hedgerow.columns.GraphVersion;
 import dev.hedgerow.columns.GraphVersions;
 import dev.hedgerow.columns.PrivateVersions;
 import dev.hedgerow.columns.WritableVersion;
+import dev.hedgerow.cypher.Assignments;
 import dev.hedgerow.cypher.Writes;
 import dev.hedgerow.graph.ColumnUpdate;
 import dev.hedgerow.graph.Commit;
@@ -29,7 +30,6 @@ import dev.hedgerow.query.admission.WriteTurns;
 import dev.hedgerow.query.admission.WriteTurns.WaitLimit;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -73,8 +73,9 @@ public final class Workspace implements AutoCloseable {
     /** One for each statement of a serializable transaction; empty at read committed. */
     private final List<ReadSet> reads = new ArrayList<>();
 
-    /** The properties that statements have computed from their old values. */
-    private final Set<String> computed = new HashSet<>();
+    private Assignments earlierAssignments = Assignments.NONE;
+
+    private Assignments lastAssignments = Assignments.NONE;
 
     private WriteSet writes = new WriteSet();
     private UniqueClaims claims;
@@ -260,6 +261,7 @@ public final class Workspace implements AutoCloseable {
      */
     public <T> T run(Supplier<Draft<T>> execution, WaitLimit limit) {
         Draft<T> draft = executeAndLock(execution, limit, true).orElseThrow();
+        beginAssignments(Assignments.NONE);
         if (draft instanceof Draft.Executed<T> executed) {
             claims.check(
                     branch.name(),
@@ -298,9 +300,14 @@ public final class Workspace implements AutoCloseable {
         draftBytes += bytes;
     }
 
-    /** Counts properties as computed from their old values, because the client has seen those. */
-    public void computes(Set<String> properties) {
-        computed.addAll(properties);
+    private void beginAssignments(Assignments ofStatement) {
+        earlierAssignments = earlierAssignments.and(lastAssignments);
+        lastAssignments = ofStatement;
+    }
+
+    /** Corrects the assignments of the last statement by what its client had seen. */
+    public void observed(Assignments overwritten) {
+        lastAssignments = lastAssignments.observed(overwritten);
     }
 
     /** Returns the memory of a result that the client has read. */
@@ -360,7 +367,7 @@ public final class Workspace implements AutoCloseable {
     private void accept(Draft.Executed<?> draft) {
         assert draft.changes().version().commit().equals(current().commit())
                 : "a draft has the base commit of the private version";
-        computed.addAll(draft.writes().computed());
+        beginAssignments(draft.writes().assignments());
         undecodedBytes += draft.writes().saved();
         prepaidBytes += draft.writes().bytes() + draft.writes().deferred();
         writes.add(
@@ -521,7 +528,13 @@ public final class Workspace implements AutoCloseable {
                         author.message(),
                         author.actor(),
                         author.idempotencyKey());
-        CommitPolicy policy = author.policy().computing(computed);
+        Assignments all = earlierAssignments.and(lastAssignments);
+        CommitPolicy policy =
+                author.policy()
+                        .computing(
+                                all.isMixed()
+                                        ? Commit.Derivation.mixed(all.computed())
+                                        : all.computed());
         WriteOutcome outcome;
         try {
             outcome = graph.commit(policy, write);

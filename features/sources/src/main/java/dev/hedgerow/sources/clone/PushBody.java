@@ -84,9 +84,8 @@ final class PushBody {
      */
     void add(ViewAddress from, ViewAddress.AtTimestamp to, List<Commit> commits) {
         computed =
-                commits.stream()
-                        .flatMap(each -> each.derivation().computed().stream())
-                        .distinct()
+                Commit.Derivation.squashed(commits.stream().map(Commit::derivation).toList())
+                        .stream()
                         .sorted()
                         .toList();
         Schema reached = read(from, GraphView::schema);

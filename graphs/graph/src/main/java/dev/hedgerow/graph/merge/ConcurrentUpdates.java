@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ConcurrentUpdates {
     private static final int UPDATE_BYTES = 200;
-    private static final int ROW_BYTES = 32;
+    static final int ROW_BYTES = 32;
 
     /** Passes the updates of a side. It can be called several times. */
     interface Side extends Consumer<Consumer<Update>> {}
@@ -243,11 +243,22 @@ final class ConcurrentUpdates {
                         .contains(ref);
     }
 
+    /** The rivals that have given a property only computed values. */
+    List<Update> onlyComputing(EntityType type, String property) {
+        return rivals().stream()
+                .filter(update ->
+                        names(update, type, property).anyMatch(update.derivation()::onlyComputes))
+                .toList();
+    }
+
+    private Stream<String> names(Update update, EntityType type, String property) {
+        return Stream.concat(Stream.of(property), formerNames(update, type, property));
+    }
+
     private SeenRefs rows(EntityType type, String property) {
         var rows = new SeenRefs();
         for (Update update : rivals()) {
-            if (Stream.concat(Stream.of(property), formerNames(update, type, property))
-                    .anyMatch(update.derivation()::computes)) {
+            if (names(update, type, property).anyMatch(update.derivation()::computes)) {
                 log.eachRow(
                         update,
                         ref -> {

@@ -7,6 +7,7 @@ import dev.hedgerow.graph.merge.value.MergedValue;
 import dev.hedgerow.graph.merge.value.OpenMerge;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.Ref;
+import dev.hedgerow.graph.storage.Sizes;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Schema;
@@ -31,6 +32,7 @@ final class Sums {
     private final Map<Integer, Boolean> declared = new HashMap<>();
     private final Map<List<List<BranchOverlay>>, ConcurrentUpdates> ofBases = new HashMap<>();
     private final Map<Update, List<BranchOverlay>> states = new HashMap<>();
+    private final Map<List<Object>, SeenRefs> surelyComputed = new HashMap<>();
     private @Nullable ConcurrentUpdates ofSomeBases;
 
     /** The value in the merge of some states. */
@@ -106,10 +108,52 @@ final class Sums {
     private @Nullable Object joined(Ref ref, String property, Term base, Term one, Term other) {
         ConcurrentUpdates updates = between(one.states(), other.states());
         Object from = moved(ref, property, base.value(), updates);
-        boolean areRivals =
-                !Objects.equals(one.value(), other.value())
-                        || updates.computes(ref, type(ref), property);
+        boolean differ = !Objects.equals(one.value(), other.value());
+        boolean areRivals = differ || updates.computes(ref, type(ref), property);
+        if (areRivals
+                && !differ
+                && !Objects.equals(from, one.value())
+                && !areTwoUpdates(ref, property, updates)) {
+            return JoinedRow.UNSETTLED;
+        }
         return joined(from, one.value(), other.value(), areRivals);
+    }
+
+    /**
+     * Whether equal values are certainly two differences, and not one constant. A commit records
+     * its computed properties only for all its rows together.
+     */
+    boolean areTwoUpdates(Ref ref, String property, ConcurrentUpdates updates) {
+        return surelyComputed
+                .computeIfAbsent(
+                        List.of(updates, ref.type(), property),
+                        _ -> changedRows(type(ref), property, updates))
+                .contains(ref);
+    }
+
+    private SeenRefs changedRows(EntityType type, String property, ConcurrentUpdates updates) {
+        var rows = new SeenRefs();
+        for (Update update : updates.onlyComputing(type, property)) {
+            var _ =
+                    UpdateLog.kept(() -> {
+                        List<BranchOverlay> around = updates.log().around(update);
+                        updates.log()
+                                .eachRow(
+                                        update,
+                                        ref -> {
+                                            if (ref.type() == type.number()
+                                                    && !rows.contains(ref)
+                                                    && !Objects.equals(
+                                                            value(around.getFirst(), ref, property),
+                                                            value(around.getLast(), ref, property))
+                                                    && rows.add(ref)) {
+                                                Sizes.charge(ConcurrentUpdates.ROW_BYTES);
+                                            }
+                                        });
+                        return rows;
+                    });
+        }
+        return rows;
     }
 
     private static @Nullable Object joined(

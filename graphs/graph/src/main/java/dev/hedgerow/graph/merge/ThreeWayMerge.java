@@ -301,11 +301,14 @@ final class ThreeWayMerge {
         if (Objects.equals(base, stored.ours())) {
             return stored.theirs();
         }
-        boolean areEqual =
-                Objects.equals(stored.ours(), stored.theirs())
-                        || (part.get().isInMap()
-                                && OpenMerge.areEqual(stored.ours(), stored.theirs()));
-        return areEqual && !isComputed(row, name) ? stored.ours() : settle(row, part.get(), stored);
+        return areEqual(part.get(), stored) && !isComputed(row, name)
+                ? stored.ours()
+                : settle(row, part.get(), stored);
+    }
+
+    private static boolean areEqual(Part part, Versions values) {
+        return Objects.equals(values.ours(), values.theirs())
+                || (part.isInMap() && OpenMerge.areEqual(values.ours(), values.theirs()));
     }
 
     private Map<Integer, Object> properties(
@@ -490,7 +493,9 @@ final class ThreeWayMerge {
                         || values.theirs() instanceof RowConverter.Failed);
         if (choice == null && part.policy() == MergePolicy.SUM) {
             Optional<Object> sum = sum(row, part, values).flatMap(each -> valid(row, part, each));
-            if (sum.isPresent()) {
+            if (sum.isPresent()
+                    && (!areEqual(part, values)
+                            || sums.areTwoUpdates(row.ref(), part.name(), sides.updates()))) {
                 return sum.get();
             }
         } else if (choice == null && part.policy() != MergePolicy.MANUAL && converts) {

@@ -23,10 +23,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -83,14 +85,12 @@ record UpdateLog(GraphContext context, Reader now, Function<CommitTimestamp, Rea
 
     /** The derivation of a merge that brings these commits. */
     static Commit.Derivation summary(Stream<Reader.Entry> commits) {
-        var names = new HashSet<String>();
-        commits.map(CommitCodec::derivation)
-                .forEach(each -> {
-                    names.addAll(each.computed());
-                    if (each.identity() != 0) {
-                        names.add(REPEATS);
-                    }
-                });
+        Set<Commit.Derivation> distinct =
+                commits.map(CommitCodec::derivation).collect(Collectors.toSet());
+        var names = new HashSet<>(Commit.Derivation.squashed(distinct));
+        if (distinct.stream().anyMatch(each -> each.identity() != 0)) {
+            names.add(REPEATS);
+        }
         return new Commit.Derivation(names, 0);
     }
 
