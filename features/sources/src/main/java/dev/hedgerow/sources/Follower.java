@@ -1,6 +1,7 @@
 package dev.hedgerow.sources;
 
 import dev.hedgerow.connectors.ChangeLog;
+import dev.hedgerow.connectors.MappedTables;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Failure;
@@ -440,7 +441,7 @@ final class Follower implements Runnable {
         }
         Instant begun = context.now();
         var tables = new HashSet<String>();
-        subscribers.values().forEach(each -> tables.addAll(each.tables()));
+        subscribers.values().forEach(each -> tables.addAll(each.interests().keySet()));
         waiting.values().forEach(each -> tables.addAll(each.awaited().orElseThrow().keySet()));
         Map<String, ChangeLog.Layout> catalog = log.inspect(tables);
         subscribers.values().forEach(each -> each.compare(catalog));
@@ -480,11 +481,14 @@ final class Follower implements Runnable {
                             Optional.ofNullable(subscribers.get(graph))
                                     .filter(each -> each.isCurrent(now))
                                     .isEmpty())
-                    .flatMap(graph ->
-                            SourceStore.require(SourceStore.DEFINITION, now, graph)
-                                    .tables()
-                                    .stream())
-                    .forEach(table -> unused.remove(table.table()));
+                    .map(graph ->
+                            new MappedTables(
+                                    SourceStore.require(SourceStore.DEFINITION, now, graph)
+                                            .tables()))
+                    .forEach(mapping -> {
+                        unused.removeAll(mapping.watched());
+                        mapping.all().forEach(table -> table.renamedTo().ifPresent(unused::remove));
+                    });
         }
         if (!unused.isEmpty()) {
             var _ = log.withdraw(unused);

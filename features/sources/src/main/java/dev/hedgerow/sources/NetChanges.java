@@ -2,6 +2,7 @@ package dev.hedgerow.sources;
 
 import dev.hedgerow.connectors.ChangeLog;
 import dev.hedgerow.connectors.KeySpellings;
+import dev.hedgerow.connectors.MappedTables;
 import dev.hedgerow.connectors.TableMap;
 import dev.hedgerow.connectors.TableRows;
 import dev.hedgerow.files.Row;
@@ -20,10 +21,12 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -36,8 +39,11 @@ final class NetChanges {
     /**
      * @param cells have at least the key
      * @param exists false after a deletion
+     * @param isNew whether no row had its key before the changes
      */
-    private record State(Map<String, @Nullable Object> cells, boolean exists) {}
+    private record State(Map<String, @Nullable Object> cells, boolean exists, boolean isNew) {}
+
+    private record Version(TableRows table, Map<String, @Nullable Object> cells) {}
 
     private record RowId(TableRows table, List<Object> key) {
         @Override
@@ -51,11 +57,26 @@ final class NetChanges {
 
     private final Map<String, TableRows> tables;
     private final KeySpellings spellings;
+    private final MappedTables mapping;
+    private final boolean hasTenant;
+
+    /** The rows for which the log lacks a value that the graph does not have either. */
+    private final Set<RowId> incomplete = new LinkedHashSet<>();
+
+    /** Each state that a row has had. A query's snapshot can have seen any of them. */
+    private final List<Version> versions = new ArrayList<>();
 
     /**
-     * @param tables by their names
+     * @param tables the followed ones, by their names
+     * @param hasTenant whether the changes of child tables include those of other tenants
      */
-    NetChanges(GraphView view, Map<String, TableRows> tables) {
+    NetChanges(
+            GraphView view,
+            MappedTables mapping,
+            Map<String, TableRows> tables,
+            boolean hasTenant) {
+        this.mapping = mapping;
+        this.hasTenant = hasTenant;
         this.view = view;
         this.tables = tables;
         this.spellings =
@@ -84,11 +105,80 @@ final class NetChanges {
                 || valid(() -> view.node(new EntityKey.NodeKey(table.type(), key))).isPresent();
     }
 
+    /** Why only a snapshot can bring these changes. */
+    Optional<String> obstacle() {
+        return incomplete.stream()
+                .filter(this::belongs)
+                .findFirst()
+                .map(id -> "the log lacks a value of " + id.table().table().table())
+                .or(() ->
+                        states.keySet().stream()
+                                .filter(this::hasMoved)
+                                .findFirst()
+                                .map(id -> moved(id.table().table().table())))
+                .or(() -> respelled().map("a key of %s has changed its case"::formatted));
+    }
+
+    static String moved(String table) {
+        return "a row of %s has moved to another tenant with its children".formatted(table);
+    }
+
+    /**
+     * Whether a child that is a parent itself enters or leaves the graph, other than by its
+     * insertion or deletion.
+     */
+    private boolean hasMoved(RowId id) {
+        State state = Objects.requireNonNull(states.get(id));
+        return isChild(id.table())
+                && state.exists()
+                && !state.isNew()
+                && mapping.isParent(id.table().table().table())
+                && belongs(id) != node(id.table(), state.cells()).isPresent();
+    }
+
+    private boolean isChild(TableRows table) {
+        return hasTenant && table.table().parent().isPresent();
+    }
+
+    /** Whether the graph has a row after the changes. */
+    private boolean belongs(RowId id) {
+        State state = states.get(id);
+        return state == null
+                ? valid(() -> view.node(new EntityKey.NodeKey(id.table().table().type(), id.key())))
+                        .isPresent()
+                : state.exists() && hasParent(id.table(), state.cells());
+    }
+
+    private boolean hasParent(TableRows table, Map<String, @Nullable Object> cells) {
+        if (!isChild(table)) {
+            return true;
+        }
+        TableMap.ForeignKey parent = table.table().parent().orElseThrow();
+        List<Object> key = table.target(parent, cells, spellings);
+        return key.size() == parent.columns().size()
+                && belongs(new RowId(Objects.requireNonNull(tables.get(parent.target())), key));
+    }
+
+    /** The tables in which a row of the graph's tenant has changed. */
+    Set<String> changedTables() {
+        var changed = new HashSet<String>();
+        for (Version each : versions) {
+            String name = each.table().table().table();
+            if (!changed.contains(name)
+                    && (hasParent(each.table(), each.cells())
+                            || node(each.table(), each.cells()).isPresent()
+                            || edge(each.table(), each.cells()).isPresent())) {
+                changed.add(name);
+            }
+        }
+        return changed;
+    }
+
     /**
      * A table in which a {@code citext} key has changed only its case. The rows that refer to it
      * need not change, so the log does not tell which relationships move to the new node.
      */
-    Optional<String> respelled() {
+    private Optional<String> respelled() {
         var seen = new HashSet<RowId>();
         return states.keySet().stream()
                 .filter(id ->
@@ -103,26 +193,49 @@ final class NetChanges {
                 .findFirst();
     }
 
-    /**
-     * Adds the next change, with raw values. False if it lacks a value that the graph does not have
-     * either.
-     */
-    boolean add(
+    /** Adds the next change, with raw values. */
+    void add(
             TableRows table,
             Optional<Map<String, @Nullable Object>> before,
-            Optional<Map<String, @Nullable Object>> after) {
-        if (after.isPresent() && after.get().containsValue(ChangeLog.Cell.UNCHANGED)) {
-            Optional<Map<String, @Nullable Object>> old = cells(table, before.orElse(after.get()));
-            if (old.isEmpty()) {
-                return false;
-            }
-            after.get()
-                    .replaceAll((column, cell) ->
-                            cell == ChangeLog.Cell.UNCHANGED ? old.get().get(column) : cell);
+            Optional<Map<String, @Nullable Object>> after,
+            boolean isInsert) {
+        after.filter(cells -> cells.containsValue(ChangeLog.Cell.UNCHANGED))
+                .ifPresent(cells -> complete(table, before.orElse(cells), cells));
+        before.ifPresent(cells -> put(table, cells, false, false));
+        after.ifPresent(cells -> put(table, cells, true, isInsert));
+    }
+
+    private void put(
+            TableRows table,
+            Map<String, @Nullable Object> cells,
+            boolean exists,
+            boolean isInsert) {
+        states.compute(
+                id(table, cells),
+                (_, old) -> new State(cells, exists, old == null ? isInsert : old.isNew()));
+        versions.add(new Version(table, cells));
+    }
+
+    /**
+     * Fills in the values that the log does not repeat. The graph lacks those that only expressions
+     * read.
+     */
+    private void complete(
+            TableRows table,
+            Map<String, @Nullable Object> before,
+            Map<String, @Nullable Object> after) {
+        Optional<Map<String, @Nullable Object>> old = cells(table, before);
+        old.ifPresent(known ->
+                after.replaceAll((column, cell) ->
+                        cell == ChangeLog.Cell.UNCHANGED
+                                ? known.getOrDefault(column, cell)
+                                : cell));
+        if (after.containsValue(ChangeLog.Cell.UNCHANGED)
+                && !(old.isPresent()
+                        && id(table, before).equals(id(table, after))
+                        && table.canUpdate(after))) {
+            incomplete.add(id(table, after));
         }
-        before.ifPresent(cells -> states.put(id(table, cells), new State(cells, false)));
-        after.ifPresent(cells -> states.put(id(table, cells), new State(cells, true)));
-        return true;
     }
 
     private static RowId id(TableRows table, Map<String, @Nullable Object> cells) {
@@ -161,6 +274,27 @@ final class NetChanges {
 
     private Optional<Edge> edge(TableRows table, Map<String, @Nullable Object> cells) {
         List<TableMap.ForeignKey> ends = table.table().ends();
+        if (!ends.isEmpty() && !table.table().ownKey().isEmpty()) {
+            var key = new HashMap<String, @Nullable Object>();
+            table.table()
+                    .key()
+                    .forEach(name ->
+                            key.put(
+                                    table.table()
+                                            .column(name)
+                                            .flatMap(TableMap.Column::property)
+                                            .orElseThrow(),
+                                    cells.get(name)));
+            return valid(() ->
+                    view
+                            .find(
+                                    view.schema().edge(table.table().type()).orElseThrow(),
+                                    key,
+                                    Optional.empty(),
+                                    1)
+                            .stream()
+                            .findFirst());
+        }
         return ends.isEmpty()
                 ? Optional.empty()
                 : valid(() ->
@@ -191,11 +325,20 @@ final class NetChanges {
         var merged = new ArrayList<Row>();
         states.forEach((id, state) -> {
             TableRows table = id.table();
-            List<Row> rows = state.exists() ? table.rows(state.cells(), spellings) : List.of();
+            List<Row> rows = belongs(id) ? table.rows(state.cells(), spellings) : List.of();
             merged.addAll(rows);
             if (rows.isEmpty()) {
                 node(table, state.cells()).map(NetChanges::deletion).ifPresent(nodes::add);
                 edge(table, state.cells()).map(NetChanges::deletion).ifPresent(edges::add);
+            } else if (rows.getFirst() instanceof Row.EdgeRow next) {
+                // a relationship with a key of its own can have got other ends
+                if (!table.table().ownKey().isEmpty()) {
+                    edge(table, state.cells())
+                            .filter(old ->
+                                    !old.from().equals(next.from()) || !old.to().equals(next.to()))
+                            .map(NetChanges::deletion)
+                            .ifPresent(edges::add);
+                }
             } else if (!table.table().references().isEmpty()) {
                 node(table, state.cells())
                         .ifPresent(node -> deleteOldReferences(table, node, state.cells(), edges));

@@ -6,45 +6,29 @@ import dev.hedgerow.connectors.ChangeLog;
 import dev.hedgerow.connectors.Connector;
 import dev.hedgerow.connectors.Database;
 import dev.hedgerow.connectors.FileSnapshot;
+import dev.hedgerow.connectors.MappedTables;
 import dev.hedgerow.connectors.SourcePlan;
 import dev.hedgerow.connectors.SourceSchema;
 import dev.hedgerow.connectors.TableMap;
 import dev.hedgerow.connectors.TableRows;
-import dev.hedgerow.core.access.Authorizer;
-import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.catalog.GraphViews;
-import dev.hedgerow.database.host.CheckResult;
-import dev.hedgerow.database.host.GraphQueries;
-import dev.hedgerow.database.host.SavedQuery;
-import dev.hedgerow.database.host.SavedQuery.Kind;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.graph.Branch;
-import dev.hedgerow.graph.Commit;
-import dev.hedgerow.graph.CommitPolicy;
-import dev.hedgerow.graph.CreateBranch;
+import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.Graph;
-import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.Graphs;
-import dev.hedgerow.graph.LoadRequest;
-import dev.hedgerow.graph.MergeOutcome;
-import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.SchemaMigrationResult;
-import dev.hedgerow.graph.ViewAddress;
-import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.operations.Steps;
-import dev.hedgerow.query.Queries;
-import dev.hedgerow.reviews.ReviewResource;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.sources.SourceStore.Backlog;
 import dev.hedgerow.sources.SourceStore.Checkpoint;
 import dev.hedgerow.sources.SourceStore.Definition;
 import dev.hedgerow.sources.SourceStore.Demand;
-import dev.hedgerow.sources.SourceStore.Green;
 import dev.hedgerow.sources.SourceStore.Settings;
 import dev.hedgerow.sources.SourceStore.Witness;
 import dev.hedgerow.store.Transaction;
@@ -52,41 +36,35 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Blue-green: loads a snapshot on a branch, runs the checks there, and merges it into main together
- * with its checkpoint. A snapshot does not outlast its connection, so a worker that takes over
- * begins again.
+ * Loads a snapshot of a source on a {@link GreenBranch}, and publishes it together with its
+ * checkpoint. A snapshot does not outlast its connection, so a worker that takes over begins again.
  */
 final class Rebuild {
-    private static final Duration CHECK_TIMEOUT = Duration.ofMinutes(10);
-    private static final int MERGES_MAX = 3;
-
     /**
      * A snapshot on the branch.
      *
-     * @param head its difference from main; a later commit of the branch is not the source's
      * @param start empty if no log continues it
+     * @param counts its difference from main
      */
-    private record Loaded(
-            Definition definition, Optional<ChangeLog.Start> start, WriteOutcome.Committed head) {
+    private record Loaded(Definition definition, Optional<ChangeLog.Start> start, Counts counts) {
         long position() {
             return start.map(ChangeLog.Start::position).orElse(0L);
         }
     }
 
-    private final RefreshSource operation;
     private final SourceContext context;
     private final Graph graph;
     private final Steps steps;
     private final String id;
-    private final String branch;
+    private final GreenBranch green;
     private final Instant begun;
     private final Settings settings;
     private final Definition definition;
@@ -100,19 +78,13 @@ final class Rebuild {
     private Optional<Map<String, String>> awaited = Optional.empty();
 
     Rebuild(RefreshSource operation, Graph graph, Steps steps) {
-        this.operation = operation;
+
         this.context = operation.context();
         this.graph = graph;
         this.steps = steps;
         id = graph.id().value();
-        branch =
-                Authorizer.SOURCE_BRANCHES
-                        + "%s-%d"
-                                .formatted(
-                                        steps.id().value().toLowerCase(Locale.ROOT), steps.epoch());
         begun = context.now();
-        context.read(now -> SourceStore.GREEN.find(now, id))
-                .ifPresent(old -> operation.deleteBranch(graph, old.branch()));
+        green = new GreenBranch(operation, graph, steps, GreenBranch.Winner.BRANCH);
         steps.commit("begin " + steps.epoch(), this::begin);
         try (var now = context.core().store().snapshot()) {
             settings = SourceStore.require(SourceStore.SETTINGS, now, id);
@@ -146,7 +118,7 @@ final class Rebuild {
         if (!SourceStore.isStale(tx, id)) {
             SourceStore.raiseDemand(tx, id, "a refresh was started", begun, Duration.ZERO);
         }
-        SourceStore.GREEN.put(tx, id, new Green(branch));
+        green.claim(tx);
         SourceStore.PIN.put(tx, id, new SourceStore.Pin(0));
     }
 
@@ -167,17 +139,10 @@ final class Rebuild {
     }
 
     void run() {
-        try {
-            context.write(tx -> context.checkMayCommit(tx, graph, settings.allowProtected()));
+        green.run(() -> {
+            context.write(tx -> green.checkMayCommit(tx, settings));
             publish(SourceContext.isFiles(settings.address()) ? loadFiles() : loadTables());
-        } catch (RuntimeException | AssertionError e) {
-            if (!(e instanceof HedgerowException known
-                    && known.failure() == Failure.CHECK_FAILED)) {
-                operation.deleteBranch(graph, branch);
-            }
-            throw e;
-        }
-        operation.deleteBranch(graph, branch);
+        });
     }
 
     private Loaded loadFiles() {
@@ -192,6 +157,7 @@ final class Rebuild {
                     declared.dropped(previous).stream()
                             .map(each -> each + " is missing from the files, and would be dropped")
                             .toList());
+            prepare(declared);
             return new Loaded(
                     new Definition(
                             List.of(),
@@ -201,7 +167,7 @@ final class Rebuild {
                             false,
                             Optional.empty()),
                     Optional.empty(),
-                    load(declared, files.rows()));
+                    green.load(declared.names().keySet(), _ -> files.rows()));
         }
     }
 
@@ -218,19 +184,20 @@ final class Rebuild {
         try (Database catalog = connector.open()) {
             plan = plan(catalog);
         }
+        plan = traced(connector, plan);
         requireFollowable(connector, slot, plan);
+        connector.prepare(
+                slot,
+                plan.tables(),
+                () ->
+                        context.write(tx -> {
+                            // nothing would drop the slot of a removed source
+                            fence(tx);
+                            SourceStore.members(tx, slot)
+                                    .forEach(member -> Retention.lose(context, tx, member));
+                        }));
         Connector.Followable.Snapshot snapshot =
-                connector.snapshot(
-                        slot,
-                        plan.tables(),
-                        settings.tenant(),
-                        () ->
-                                context.write(tx -> {
-                                    // nothing would drop the slot of a removed source
-                                    fence(tx);
-                                    SourceStore.members(tx, slot)
-                                            .forEach(member -> Retention.lose(context, tx, member));
-                                }));
+                connector.snapshot(slot, plan.tables(), settings.tenant());
         Loaded loaded;
         try (Database database = snapshot.database()) {
             long position = snapshot.start().position();
@@ -239,12 +206,23 @@ final class Rebuild {
                 SourceStore.PIN.put(tx, id, new SourceStore.Pin(position));
             });
             verifier.ifPresent(each -> each.catchUp(position, steps.progress()));
-            loaded = load(database, plan(database), Optional.of(snapshot.start()));
+            SourcePlan current = traced(connector, plan(database));
+            if (!new MappedTables(plan.tables())
+                    .watched()
+                    .containsAll(new MappedTables(current.tables()).watched())) {
+                throw HedgerowException.of(
+                        Failure.TRANSACTION_CONFLICT,
+                        "A table or view was replaced while the snapshot began; a new snapshot will be taken");
+            }
+            loaded = load(database, current, Optional.of(snapshot.start()));
         }
-        new Divergence(context, graph, branch, definition, loaded.definition())
-                .requireConfirmation(
-                        snapshot.start().server(), loaded.head().counts(), this::fence);
+        new Divergence(context, graph, green.name(), definition, loaded.definition())
+                .requireConfirmation(snapshot.start().server(), loaded.counts(), this::fence);
         return loaded;
+    }
+
+    private SourcePlan traced(Connector.Followable connector, SourcePlan plan) {
+        return plan.then(connector.trace(plan.tables(), settings.tenant())).orThrow();
     }
 
     /**
@@ -254,8 +232,7 @@ final class Rebuild {
         if (connector.obstacles(plan.tables(), settings.tenant()).isEmpty()) {
             return;
         }
-        Set<String> tables =
-                plan.tables().stream().map(TableMap::table).collect(Collectors.toSet());
+        Set<String> tables = new MappedTables(plan.tables()).watched();
         Map<String, String> seen = fingerprints(tables, connector.layouts(slot, tables));
         List<Violation> obstacles = connector.obstacles(plan.tables(), settings.tenant());
         if (!obstacles.isEmpty()) {
@@ -269,15 +246,23 @@ final class Rebuild {
 
     private SourcePlan plan(Database database) {
         SourcePlan plan =
-                SourcePlan.evolve(database, definition.tables(), definition.growingTables());
+                SourcePlan.evolve(
+                        database,
+                        definition.tables(),
+                        definition.growingTables(),
+                        context.expressions());
         // without its column, a table would give the graph the rows of all tenants
         settings.tenant()
                 .ifPresent(tenant -> {
-                    List<String> shared = SourcePlan.without(definition.tables(), tenant.column());
+                    var mapping = new MappedTables(plan.tables());
+                    List<String> shared = new MappedTables(definition.tables()).unfiltered(tenant);
                     plan.with(
                                     List.of(),
-                                    SourcePlan.without(plan.tables(), tenant.column()).stream()
-                                            .filter(table -> !shared.contains(table))
+                                    mapping.unfiltered(tenant).stream()
+                                            .filter(table ->
+                                                    !mapping.find(table)
+                                                            .orElseThrow()
+                                                            .isAmong(shared))
                                             .map(table ->
                                                     new Violation(
                                                             table,
@@ -304,6 +289,8 @@ final class Rebuild {
 
     private Loaded load(Database database, SourcePlan plan, Optional<ChangeLog.Start> start) {
         String schema = plan.schema();
+        SourceSchema declared = SourceSchema.parse(schema);
+        prepare(declared);
         return new Loaded(
                 new Definition(
                         plan.tables(),
@@ -313,12 +300,51 @@ final class Rebuild {
                         false,
                         Optional.of(definition.growingTables())),
                 start,
-                load(
-                        SourceSchema.parse(schema),
-                        TableRows.all(database, plan.tables(), settings.tenant(), skipped)));
+                load(database, new MappedTables(plan.tables()), declared));
     }
 
-    private WriteOutcome.Committed load(SourceSchema declared, Iterator<Row> rows) {
+    /**
+     * The queries that attach to other rows come second. Stale ones differ from the graph anyway.
+     */
+    private Counts load(Database database, MappedTables mapping, SourceSchema declared) {
+        List<TableMap> attached =
+                mapping.queries().stream()
+                        .filter(each ->
+                                settings.slot().isPresent() || mapping.extendedBy(each).isPresent())
+                        .toList();
+        Function<List<TableMap>, Iterator<Row>> rows =
+                tables ->
+                        TableRows.all(
+                                database,
+                                mapping,
+                                tables,
+                                settings.tenant(),
+                                skipped,
+                                context.expressions());
+        Set<String> types = declared.names().keySet();
+        types.removeAll(
+                new AttachedRows(
+                                attached.stream()
+                                        .filter(each -> mapping.extendedBy(each).isEmpty())
+                                        .toList())
+                        .types());
+        Counts counts =
+                green.load(
+                        types,
+                        _ ->
+                                rows.apply(
+                                        mapping.all().stream()
+                                                .filter(each -> !attached.contains(each))
+                                                .toList()));
+        Counts ofQueries = green.attach(mapping, attached, rows);
+        return verifier.isPresent()
+                        && context.read(now -> StaleQueries.of(now, id)).since().isPresent()
+                ? counts
+                : counts.plus(ofQueries);
+    }
+
+    /** Creates the branch, with the schema of the snapshot. */
+    private void prepare(SourceSchema declared) {
         // before the fork, so that the merge cannot keep a row of another writer
         context.write(tx -> {
             fence(tx);
@@ -329,7 +355,8 @@ final class Rebuild {
                             .toList());
             Graphs.reserve(tx, graph.id(), declared.namesWith(previous));
         });
-        var _ = graph.createBranch(CreateBranch.of(branch, SourceContext.ACTOR));
+        green.create();
+        String branch = green.name();
         Schema next = declared.applyTo(graph.schema(branch), previous);
         SchemaMigrationResult change =
                 context.core()
@@ -348,22 +375,6 @@ final class Rebuild {
                 change.version(),
                 SourceContext.ACTOR,
                 (done, total) -> steps.progress().at(done, total, "rows converted"));
-        try (GraphView view = graph.view(new ViewAddress.Head(branch))) {
-            var snapshot = new SnapshotRows(rows, declared.names().keySet(), view);
-            return graph.load(
-                            TRUSTED,
-                            new LoadRequest(
-                                    branch,
-                                    List.of(snapshot),
-                                    "snapshot",
-                                    SourceContext.ACTOR,
-                                    Optional.empty(),
-                                    (done, _) -> steps.progress().at(done, "rows"),
-                                    LoadRequest.Mode.SYNC,
-                                    Optional.empty(),
-                                    LoadRequest.IdMap.NONE))
-                    .orThrow();
-        }
     }
 
     private void publish(Loaded loaded) {
@@ -372,47 +383,7 @@ final class Rebuild {
                         + (loaded.position() == 0
                                 ? ""
                                 : " at " + position(settings, loaded.position()));
-        CommitTimestamp head = loaded.head().commit();
-        for (int attempt = 1; ; attempt++) {
-            // Steady writers must not starve the source. In the end, their commits count as later
-            // than the snapshot, and a commit runs no checks.
-            boolean isLast = attempt == MERGES_MAX;
-            CommitTimestamp main = graph.head(Branch.MAIN);
-            var checks =
-                    GraphQueries.all(graph, main).stream()
-                            .filter(each -> each.kind() == Kind.CHECK)
-                            .toList();
-            if (!checks.isEmpty()) {
-                // the branch becomes the result of the merge, which can be too large for a preview
-                head =
-                        merge(
-                                        TRUSTED,
-                                        MergeRequest.of(Branch.MAIN, branch, SourceContext.ACTOR)
-                                                .otherwise(new MergeRequest.Resolution.Ours())
-                                                .ifHead(head))
-                                .orElseThrow();
-                check(checks, head);
-            }
-            requireOnlyOwnCommits();
-            var request =
-                    MergeRequest.of(branch, Branch.MAIN, SourceContext.ACTOR)
-                            .message(message)
-                            .otherwise(new MergeRequest.Resolution.Theirs())
-                            .ifHeads(
-                                    new MergeRequest.Heads(
-                                            Optional.of(head),
-                                            Optional.of(main)
-                                                    .filter(_ -> !checks.isEmpty() && !isLast)));
-            Optional<CommitTimestamp> commit =
-                    merge(CommitPolicy.ofSource(tx -> record(tx, loaded, tx.stamp())), request);
-            if (commit.isPresent()) {
-                finish(loaded, commit.get());
-                return;
-            }
-        }
-    }
-
-    private void finish(Loaded loaded, CommitTimestamp commit) {
+        green.publish(message, tx -> record(tx, loaded, tx.stamp()));
         context.write(tx -> {
             // a snapshot without a difference makes no commit
             SourceStore.CHECKPOINT
@@ -421,91 +392,14 @@ final class Rebuild {
                     .ifPresent(each -> record(tx, loaded, each.changed()));
         });
         graph.fillIndexes(Branch.MAIN, _ -> steps.progress().check());
-        var output = new TreeMap<String, Object>(Map.of("commit", commit.toString()));
-        verifier.ifPresent(
-                _ -> output.put("differences", GraphViews.counts(loaded.head().counts())));
+        var output = new TreeMap<String, Object>(Map.of("commit", green.head().toString()));
+        verifier.ifPresent(_ -> output.put("differences", GraphViews.counts(loaded.counts())));
         steps.output(output);
-    }
-
-    /**
-     * The merge has the rights of the source, which must not carry anything else into a protected
-     * main.
-     */
-    private void requireOnlyOwnCommits() {
-        List<Commit> commits = graph.log(branch, Optional.empty(), MERGES_MAX + 3);
-        if (commits.stream()
-                .anyMatch(each ->
-                        each.branch().equals(branch)
-                                && !each.actor().equals(SourceContext.ACTOR))) {
-            throw foreignCommit();
-        }
-    }
-
-    private HedgerowException foreignCommit() {
-        return HedgerowException.of(
-                Failure.TRANSACTION_CONFLICT,
-                "Another writer has changed the branch %s; nothing was merged. The source uses this branch to rebuild the graph, so do not write to it"
-                        .formatted(branch));
-    }
-
-    /** The new head of the target; empty if main has moved. */
-    private Optional<CommitTimestamp> merge(CommitPolicy policy, MergeRequest request) {
-        return switch (graph.merge(
-                policy, request, rows -> steps.progress().at(rows, "rows merged"))) {
-            case MergeOutcome.Merged merged -> Optional.of(merged.commit());
-            case MergeOutcome.UpToDate same -> Optional.of(same.head());
-            case MergeOutcome.HeadMoved moved when moved.branch().equals(Branch.MAIN) ->
-                    Optional.empty();
-            case MergeOutcome.HeadMoved _ -> throw foreignCommit();
-            case MergeOutcome.Rejected _, MergeOutcome.Conflicts _ ->
-                    throw HedgerowException.of(
-                            Failure.MERGE_CONFLICT,
-                            "The data read from the source conflicts with new commits on main; the source will be read again");
-        };
-    }
-
-    private void check(List<SavedQuery> checks, CommitTimestamp head) {
-        Principal principal = SourceContext.principal(graph);
-        Queries queries = context.core().queries();
-        var at = new ViewAddress.AtCommit(head);
-        var _ = queries.awaitVectors(graph, at, CHECK_TIMEOUT, false);
-        CheckResult result =
-                operation
-                        .checks()
-                        .run(
-                                principal,
-                                graph,
-                                Branch.MAIN,
-                                queries.versions(graph, at, at, CHECK_TIMEOUT),
-                                checks);
-        // without a difference, readers have that state already
-        if (!result.failed().isEmpty() && graph.missingCommits(Branch.MAIN, branch) > 0) {
-            String sentence = "The snapshot of the source " + result.verdict();
-            String advice =
-                    "Correct the source or the check. The next attempt replaces this review.";
-            String review =
-                    operation
-                            .reviews()
-                            .open(
-                                    principal,
-                                    id,
-                                    new ReviewResource.OpenRequest(
-                                            branch,
-                                            Branch.MAIN,
-                                            Optional.of("A snapshot of the source fails a check"),
-                                            advice),
-                                    Optional.empty())
-                            .id();
-            throw HedgerowException.of(
-                    Failure.CHECK_FAILED,
-                    "%s, so readers still see the previous data; see the review %s. %s"
-                            .formatted(sentence, review, advice));
-        }
     }
 
     private void record(Transaction tx, Loaded loaded, CommitTimestamp changed) {
         fence(tx);
-        context.checkMayCommit(tx, graph, settings.allowProtected());
+        green.checkMayCommit(tx, settings);
         int losses =
                 SourceStore.require(SourceStore.CHECKPOINT, tx, id)
                         .backlog()
@@ -527,16 +421,12 @@ final class Rebuild {
         SourceStore.DEFINITION.put(tx, id, loaded.definition());
         List.of(SourceStore.REBUILDS, SourceStore.PIN, SourceStore.DOUBT)
                 .forEach(each -> each.delete(tx, id));
-        verifier.ifPresent(each -> each.report(tx, loaded.head().counts()));
+        StaleQueries.clear(tx, id);
+        verifier.ifPresent(each -> each.report(tx, loaded.counts()));
         Graphs.reserve(tx, graph.id(), SourceSchema.parse(loaded.definition().schema()).names());
     }
 
     private void fence(Transaction tx) {
-        if (!SourceStore.GREEN.find(tx, id).equals(Optional.of(new Green(branch)))
-                || SourceStore.PAUSE.find(tx, id).isPresent()
-                || !SourceStore.require(SourceStore.SETTINGS, tx, id).isSame(settings)
-                || !SourceStore.require(SourceStore.DEFINITION, tx, id).equals(definition)) {
-            throw SourceContext.superseded();
-        }
+        green.fence(tx, settings, definition);
     }
 }

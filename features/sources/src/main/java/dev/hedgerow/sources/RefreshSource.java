@@ -24,8 +24,8 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Operation that rebuilds a graph from its source, or promotes what the source has committed. The
- * {@link Sensor} retries it.
+ * Operation that rebuilds a graph from its source, refreshes its queries, or promotes what the
+ * source has committed. The {@link Sensor} retries it.
  */
 record RefreshSource(
         SourceContext context,
@@ -42,7 +42,11 @@ record RefreshSource(
                     Failure.PRECONDITION_FAILED);
 
     /** The stored request, with the id of the graph. */
-    public record Request(String graph, boolean onlyPromote) {}
+    public record Request(String graph, boolean onlyPromote, Optional<Boolean> onlyQueries) {
+        public Request(String graph, boolean onlyPromote) {
+            this(graph, onlyPromote, Optional.empty());
+        }
+    }
 
     public static Target target(String graph) {
         return Target.exclusive("source", graph);
@@ -103,7 +107,13 @@ record RefreshSource(
     private void refresh(Request request, Steps steps) {
         String id = request.graph();
         Graph graph = context.core().graphs().open(new GraphId(id));
-        if (!request.onlyPromote()) {
+        if (request.onlyQueries().orElse(false)) {
+            attempt(
+                    id,
+                    SourceStore.REBUILDS,
+                    new QueryRefresh(this, graph, steps)::run,
+                    Optional::empty);
+        } else if (!request.onlyPromote()) {
             var rebuild = new Rebuild(this, graph, steps);
             attempt(id, SourceStore.REBUILDS, rebuild::run, rebuild::awaited);
         }

@@ -1,7 +1,7 @@
 package dev.hedgerow.sources;
 
 import dev.hedgerow.connectors.Database;
-import dev.hedgerow.connectors.SourcePlan;
+import dev.hedgerow.connectors.MappedTables;
 import dev.hedgerow.connectors.TableMap;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.sources.SourceStore.Definition;
@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * What a graph receives.
@@ -31,13 +32,12 @@ record Selection(
 
     /** Whether it leaves out rows or columns of its tables. */
     boolean isRestricted() {
-        return tenant.isPresent()
-                || tables.stream().anyMatch(each -> !growing.contains(each.table()));
+        return tenant.isPresent() || tables.stream().anyMatch(each -> !each.isAmong(growing));
     }
 
     /** The tables of which a tenant's graph receives all rows. */
     List<String> unfiltered() {
-        return tenant.map(each -> SourcePlan.without(tables, each.column())).orElse(List.of());
+        return tenant.map(new MappedTables(tables)::unfiltered).orElse(List.of());
     }
 
     /** Those that nobody has marked as shared. A source of an earlier release can have some. */
@@ -52,7 +52,7 @@ record Selection(
     /** Says which tables take new columns. */
     Optional<String> note() {
         List<String> names =
-                tables.stream().map(TableMap::table).filter(growing::contains).toList();
+                tables.stream().filter(each -> each.isAmong(growing)).map(TableMap::table).toList();
         return Optional.of(
                         "Columns that are added to %s will reach the graph; a mapping that lists the columns leaves them out"
                                 .formatted(
@@ -79,7 +79,7 @@ record Selection(
         }
         for (TableMap table : tables) {
             before.tables.stream()
-                    .filter(each -> each.table().equals(table.table()))
+                    .filter(each -> each.isAmong(List.of(table.table())))
                     .findFirst()
                     .map(old -> beyond(table, old, before))
                     .orElseGet(() -> List.of("a new table, with the columns " + columns(table)))
@@ -90,26 +90,46 @@ record Selection(
 
     private List<String> beyond(TableMap table, TableMap old, Selection before) {
         var more = new ArrayList<String>();
-        if (!table.query().equals(old.query())) {
+        if (table.query().isPresent() != old.query().isPresent()
+                || !queries(old).containsAll(queries(table))) {
             more.add("the rows and values of another query");
         }
-        if (unfiltered().contains(table.table())
-                && before.tenant
-                        .filter(each -> old.column(each.column()).isPresent())
-                        .isPresent()) {
-            more.add("the rows of all tenants");
+        if (before.tenant.isPresent() && !before.unfiltered().contains(old.table())) {
+            if (unfiltered().contains(table.table())) {
+                more.add("the rows of all tenants");
+            } else if (tenant.isPresent() && !table.parent().equals(old.parent())) {
+                more.add("the rows of another parent");
+            }
         }
-        boolean wasGrowing = before.growing.contains(table.table());
+        table.renamedColumns()
+                .forEach((from, to) -> {
+                    if (!to.equals(old.renamedColumns().get(from)) && old.leftOut().contains(to)) {
+                        more.add("the column %s, once %s is gone".formatted(to, from));
+                    }
+                });
+        if (table.selected().size() > table.mapped().size()) {
+            table.computed().stream()
+                    .filter(each -> !old.computed().contains(each))
+                    .forEach(each ->
+                            more.add(
+                                    "the property %s, which can be computed from columns that are left out"
+                                            .formatted(each.property())));
+        }
+        boolean wasGrowing = old.isAmong(before.growing);
         var added = new ArrayList<>(columns(table));
         added.removeIf(name ->
                 old.column(name).map(each -> each.property().isPresent()).orElse(wasGrowing));
         if (!added.isEmpty()) {
             more.add("the columns " + added);
         }
-        if (growing.contains(table.table()) && !wasGrowing) {
+        if (table.isAmong(growing) && !wasGrowing) {
             more.add("every column that is added later");
         }
         return more;
+    }
+
+    private static List<String> queries(TableMap table) {
+        return Stream.concat(table.query().stream(), table.nextQuery().stream()).toList();
     }
 
     private static List<String> columns(TableMap table) {

@@ -226,30 +226,54 @@ final class Sensor implements AutoCloseable {
         if (SourceStore.PAUSE.find(reader, graph).isPresent()) {
             return Optional.empty();
         }
-        var request = new RefreshSource.Request(graph, !SourceStore.isStale(reader, graph));
-        Optional<Instant> since =
-                request.onlyPromote()
-                        ? outdatedRelease(context, reader, graph).map(Release::since)
-                        : Optional.of(
-                                SourceStore.require(SourceStore.DEMAND, reader, graph).since());
+        if (SourceStore.isStale(reader, graph)) {
+            SourceStore.Demand demand = SourceStore.require(SourceStore.DEMAND, reader, graph);
+            return due(
+                    reader,
+                    settings,
+                    new RefreshSource.Request(graph, false),
+                    demand.since(),
+                    demand.due());
+        }
+        StaleQueries queries = StaleQueries.of(reader, graph);
+        return queries.since()
+                .flatMap(since ->
+                        due(
+                                reader,
+                                settings,
+                                new RefreshSource.Request(graph, false, Optional.of(true)),
+                                since,
+                                queries.due().orElseThrow()))
+                .or(() ->
+                        outdatedRelease(context, reader, graph)
+                                .flatMap(release ->
+                                        due(
+                                                reader,
+                                                settings,
+                                                new RefreshSource.Request(graph, true),
+                                                release.since(),
+                                                SourceStore.changed(reader, graph)
+                                                        .instant()
+                                                        .plus(settings.quiet()))));
+    }
+
+    private Optional<RefreshSource.Request> due(
+            Reader reader,
+            Settings settings,
+            RefreshSource.Request request,
+            Instant since,
+            Instant quiet) {
+        String graph = request.graph();
         Instant now = context.now();
-        if (since.isEmpty()
-                || backoff(request)
+        if (backoff(request)
                         .find(reader, graph)
                         .filter(each -> each.until().isAfter(now))
                         .isPresent()
                 || core.operations().inFlight(reader, RefreshSource.target(graph))) {
             return Optional.empty();
         }
-        Instant quiet =
-                request.onlyPromote()
-                        ? SourceStore.require(SourceStore.CHECKPOINT, reader, graph)
-                                .changed()
-                                .instant()
-                                .plus(settings.quiet())
-                        : SourceStore.require(SourceStore.DEMAND, reader, graph).due();
         boolean isDue =
-                !since.get().plus(settings.limit()).isAfter(now)
+                !since.plus(settings.limit()).isAfter(now)
                         || (!quiet.isAfter(now)
                                 && !core.operations()
                                         .inFlight(reader, Target.shared("graph", graph)));
@@ -263,8 +287,7 @@ final class Sensor implements AutoCloseable {
     static Optional<Release> outdatedRelease(SourceContext context, Reader reader, String graph) {
         return Releases.find(reader, context.core().graphs().open(new GraphId(graph)), Branch.MAIN)
                 .filter(release -> {
-                    CommitTimestamp changed =
-                            SourceStore.require(SourceStore.CHECKPOINT, reader, graph).changed();
+                    CommitTimestamp changed = SourceStore.changed(reader, graph);
                     return !release.commit().isAfter(changed)
                             && (release.actor().equals(SourceContext.ACTOR)
                                     || !changed.instant().isBefore(release.since()));

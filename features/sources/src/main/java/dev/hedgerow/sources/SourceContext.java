@@ -20,6 +20,7 @@ import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Platform;
 import dev.hedgerow.kernel.Violation;
+import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.sources.SourceStore.Fault;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Transaction;
@@ -82,6 +83,10 @@ final class SourceContext {
     /** The workers of this server that rebuilds can take. They wait for databases. */
     public Semaphore workers() {
         return workers;
+    }
+
+    Schemas.Expressions expressions() {
+        return core.graphs().expressions();
     }
 
     Events events() {

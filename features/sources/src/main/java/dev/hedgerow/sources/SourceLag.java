@@ -90,7 +90,26 @@ record SourceLag(Store store) implements Staleness.Upstream {
                                 .backlog()
                                 .map(SourceStore.Backlog::since)
                                 .filter(time -> time.plus(FeedStatus.LAG_MAX).isBefore(now))
-                                .flatMap(time -> since(time, "its log is not applied yet")));
+                                .flatMap(time -> since(time, "its log is not applied yet")))
+                .or(() -> queries(reader, graph));
+    }
+
+    private static Optional<Period> queries(Reader reader, String graph) {
+        StaleQueries stale = StaleQueries.of(reader, graph);
+        return stale.since()
+                .flatMap(time ->
+                        since(
+                                time,
+                                "a refresh of %s %s"
+                                        .formatted(
+                                                String.join(", ", stale.marks().keySet()),
+                                                SourceStore.FAULT
+                                                                .find(reader, graph)
+                                                                .filter(each ->
+                                                                        each.time().isAfter(time))
+                                                                .isPresent()
+                                                        ? "has failed"
+                                                        : "is pending")));
     }
 
     private static String failure(Reader reader, String graph) {

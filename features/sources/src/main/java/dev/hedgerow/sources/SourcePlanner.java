@@ -5,6 +5,7 @@ import static dev.hedgerow.sources.SourcePlanner.require;
 import dev.hedgerow.connectors.Connector;
 import dev.hedgerow.connectors.Database;
 import dev.hedgerow.connectors.FileSnapshot;
+import dev.hedgerow.connectors.MappedTables;
 import dev.hedgerow.connectors.SourcePlan;
 import dev.hedgerow.connectors.SourceSchema;
 import dev.hedgerow.connectors.TableMap;
@@ -15,6 +16,7 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.Schemas;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -161,6 +163,9 @@ final class SourcePlanner {
         List<String> warnings = List.of();
         if (mode == Mode.FOLLOW) {
             var followed = (Connector.Followable) connector;
+            if (plan.problems().isEmpty()) {
+                plan = plan.then(followed.trace(plan.tables(), upstream.tenant()));
+            }
             plan = plan.with(List.of(), obstacles(followed, plan, upstream.tenant()));
             warnings = followed.warnings();
         }
@@ -179,24 +184,31 @@ final class SourcePlanner {
                 warnings);
     }
 
-    private static SourcePlan map(Database database, Upstream upstream, Optional<Selection> kept) {
+    private SourcePlan map(Database database, Upstream upstream, Optional<Selection> kept) {
         SourcePlan plan =
-                kept.map(each -> SourcePlan.evolve(database, each.tables(), each.growing()))
+                kept.map(each ->
+                                SourcePlan.evolve(
+                                        database,
+                                        each.tables(),
+                                        each.growing(),
+                                        context.expressions()))
                         .or(() ->
                                 upstream.mapping()
-                                        .map(tables -> SourcePlan.complete(database, tables)))
+                                        .map(tables ->
+                                                SourcePlan.complete(
+                                                        database, tables, context.expressions())))
                         .orElseGet(() -> SourcePlan.propose(database, upstream.tables()));
         // a replacement accepts what 'source migrate' does
         plan = plan.with(plan.drift(), List.of());
         if (upstream.tenant().isEmpty() || !plan.problems().isEmpty()) {
             return plan;
         }
-        String column = upstream.tenant().get().column();
+        Database.Tenant tenant = upstream.tenant().get();
         require(
-                SourcePlan.without(plan.tables(), column).size() < plan.tables().size(),
-                "No table has the tenant column " + column);
+                plan.tables().stream().anyMatch(each -> each.column(tenant.column()).isPresent()),
+                "No table has the tenant column " + tenant.column());
         return plan.forTenants(
-                database, column, Set.copyOf(kept.map(Selection::unmarked).orElse(List.of())));
+                database, tenant, Set.copyOf(kept.map(Selection::unmarked).orElse(List.of())));
     }
 
     private static List<Violation> obstacles(
@@ -206,8 +218,27 @@ final class SourcePlanner {
                     table.column(each.column())
                             .ifPresent(column -> requireCanonical(column, each.value())));
         }
-        return connector.obstacles(
-                plan.tables().stream().filter(each -> !each.key().isEmpty()).toList(), tenant);
+        var mapping = new MappedTables(plan.tables());
+        var found =
+                new ArrayList<>(
+                        connector.obstacles(
+                                plan.tables().stream()
+                                        .filter(each -> !each.key().isEmpty())
+                                        .toList(),
+                                tenant));
+        for (TableMap table : mapping.tables()) {
+            table.links().stream()
+                    .flatMap(each -> mapping.find(each.target()).stream())
+                    .filter(each -> each.query().isPresent())
+                    .forEach(query ->
+                            found.add(
+                                    new Violation(
+                                            table.table(),
+                                            "a followed table must not refer to a query, whose rows arrive later, got "
+                                                    + query.table(),
+                                            "follow the table with those keys, and give the query its type to add properties to it")));
+        }
+        return found;
     }
 
     static void requireShort(String... texts) {

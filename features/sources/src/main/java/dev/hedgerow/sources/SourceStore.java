@@ -69,6 +69,8 @@ public final class SourceStore {
             new JsonRecords<>(SPACE, "verified", Verified.class);
     static final JsonRecords<Deployed> DEPLOYED =
             new JsonRecords<>(SPACE, "deployed", Deployed.class);
+    static final JsonRecords<StaleQueries> QUERIES =
+            new JsonRecords<>(SPACE, "queries", StaleQueries.class);
     static final JsonRecords<Lost> LOST = new JsonRecords<>(SPACE, "lost", Lost.class);
     static final JsonRecords<Feed> FEED = new JsonRecords<>(SPACE, "feed", Feed.class);
     public static final JsonRecords<Heartbeat> HEARTBEAT =
@@ -92,7 +94,8 @@ public final class SourceStore {
                     DOUBT,
                     VERIFICATION,
                     VERIFIED,
-                    DEPLOYED);
+                    DEPLOYED,
+                    QUERIES);
 
     private static final int FEEDS_MAX = 64;
     private static final int SKIPPED_MAX = 1_000;
@@ -377,6 +380,13 @@ public final class SourceStore {
                                                         each.definition()),
                                                 witness.filter(_ -> !isRemoved))),
                         () -> earlier.ifPresent(_ -> LOST.delete(tx, graph)));
+    }
+
+    /** A timestamp just before the source's last commit. */
+    static CommitTimestamp changed(Reader reader, String graph) {
+        CommitTimestamp followed = require(CHECKPOINT, reader, graph).changed();
+        CommitTimestamp refreshed = StaleQueries.of(reader, graph).changed();
+        return refreshed.isAfter(followed) ? refreshed : followed;
     }
 
     public static boolean isStale(Reader reader, String graph) {

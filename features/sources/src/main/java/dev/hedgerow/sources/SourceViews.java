@@ -101,7 +101,9 @@ record SourceViews(SourceContext context) {
         if (SourceStore.PAUSE.find(now, id).isPresent()) {
             return State.PAUSED;
         }
-        return SourceStore.isStale(now, id) ? State.STALE : isBehind ? State.BEHIND : State.FRESH;
+        return SourceStore.isStale(now, id) || StaleQueries.of(now, id).since().isPresent()
+                ? State.STALE
+                : isBehind ? State.BEHIND : State.FRESH;
     }
 
     private static Source.Log log(

@@ -2,6 +2,8 @@ package dev.hedgerow.sources;
 
 import dev.hedgerow.connectors.ChangeLog;
 import dev.hedgerow.connectors.Database;
+import dev.hedgerow.connectors.MappedTables;
+import dev.hedgerow.connectors.TableMap;
 import dev.hedgerow.connectors.TableRows;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowSource;
@@ -28,6 +30,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -38,6 +41,14 @@ final class Subscriber {
     /** A larger batch is a load, which chooses between a transaction and bulk ingestion. */
     private static final int MUTATION_ROWS_MAX = 2_000;
 
+    /**
+     * What the graph needs of the log of a table.
+     *
+     * @param filter of the rows that it gets; empty for all
+     * @param watchesAllRows whether a query depends on the other rows too
+     */
+    record Interest(List<String> key, Optional<Database.Filter> filter, boolean watchesAllRows) {}
+
     private final SourceContext context;
     private final String id;
     private final Graph graph;
@@ -45,6 +56,13 @@ final class Subscriber {
     private final Map<String, ChangeLog.Layout> layouts;
     private final Map<String, TableRows> tables = new LinkedHashMap<>();
     private final List<ChangeLog.Change> batch = new ArrayList<>();
+    private final MappedTables mapping;
+    private final Map<String, Interest> interests = new LinkedHashMap<>();
+
+    /** The queries that the batch makes stale, from {@link #batchStart} on. */
+    private final Set<String> stale = new TreeSet<>();
+
+    private long batchStart = Long.MAX_VALUE;
     private Optional<String> invalid = Optional.empty();
     private final long until;
     private Checkpoint checkpoint;
@@ -64,7 +82,30 @@ final class Subscriber {
         SourceStore.Definition definition = SourceStore.require(SourceStore.DEFINITION, reader, id);
         this.layouts = definition.layouts();
         Set<String> skipped = SourceStore.skipped(reader, id);
-        definition.tables().forEach(each -> tables.put(each.table(), new TableRows(each, skipped)));
+        this.mapping = new MappedTables(definition.tables());
+        mapping.tables()
+                .forEach(each ->
+                        tables.put(
+                                each.table(), new TableRows(each, skipped, context.expressions())));
+        mapping.watched().forEach(each -> interests.put(each, interest(each)));
+    }
+
+    private Interest interest(String table) {
+        boolean watchesAllRows =
+                mapping.queries().stream()
+                        .anyMatch(each -> each.reads().contains(new TableMap.Read(table, true)));
+        TableRows followed = tables.get(table);
+        return followed == null
+                ? new Interest(
+                        List.of(),
+                        settings.tenant()
+                                .filter(_ -> !watchesAllRows)
+                                .map(each -> new Database.Filter(List.of(), each)),
+                        false)
+                : new Interest(
+                        followed.table().key(),
+                        settings.tenant().flatMap(each -> mapping.filter(followed.table(), each)),
+                        watchesAllRows);
     }
 
     String id() {
@@ -97,14 +138,9 @@ final class Subscriber {
         return hasDiverged;
     }
 
-    Set<String> tables() {
-        return tables.keySet();
-    }
-
-    /** Empty if the graph gets all rows of the table. */
-    Optional<Database.Tenant> tenant(String table) {
-        return settings.tenant()
-                .filter(each -> rows(table).table().column(each.column()).isPresent());
+    /** By table. */
+    Map<String, Interest> interests() {
+        return interests;
     }
 
     private TableRows rows(String table) {
@@ -112,7 +148,7 @@ final class Subscriber {
     }
 
     boolean hasWork() {
-        return !batch.isEmpty() || isInvalid();
+        return !batch.isEmpty() || !stale.isEmpty() || isInvalid();
     }
 
     boolean isInvalid() {
@@ -128,13 +164,58 @@ final class Subscriber {
     }
 
     void add(long commit, ChangeLog.Change change) {
-        if (commit < checkpoint.position() || commit >= until) {
+        if (!tables.containsKey(change.table())) {
+            notice(commit, change.table(), true);
             return;
         }
+        if (!isNews(commit)) {
+            return;
+        }
+        batchStart = Math.min(batchStart, commit);
         if (!change.after().stream().allMatch(rows(change.table())::knows)) {
             invalidate(commit, change.table() + " has a new column");
         }
         batch.add(change);
+    }
+
+    private boolean isNews(long commit) {
+        return commit >= checkpoint.position() && commit < until;
+    }
+
+    /**
+     * Marks the queries that depend on a changed row.
+     *
+     * @param canBeOwn whether it can be a row of the graph's tenant
+     */
+    void notice(long commit, String table, boolean canBeOwn) {
+        if (isNews(commit)) {
+            batchStart = Math.min(batchStart, commit);
+            for (TableMap query : mapping.queries()) {
+                if (query.reads().stream()
+                        .anyMatch(each ->
+                                each.table().equals(table) && (canBeOwn || each.allRows()))) {
+                    stale.add(query.table());
+                }
+            }
+        }
+    }
+
+    /** The log does not say how a transaction has changed a table. */
+    void lacksChanges(long commit, String table, String reason) {
+        if (tables.containsKey(table)) {
+            invalidate(commit, table + " " + reason);
+        } else {
+            notice(commit, table, true);
+        }
+    }
+
+    /**
+     * A row has come from another tenant, or has gone to one. The log does not repeat its children.
+     */
+    void moved(long commit, String table) {
+        if (mapping.isParent(table)) {
+            invalidate(commit, NetChanges.moved(table));
+        }
     }
 
     /** Compares what the log says about a table with the snapshot. */
@@ -147,7 +228,7 @@ final class Subscriber {
 
     /** The same with a catalog that is newer than the snapshot. */
     void compare(Map<String, ChangeLog.Layout> catalog) {
-        tables().stream()
+        interests.keySet().stream()
                 .filter(table ->
                         !catalog.containsKey(table)
                                 || !catalog.get(table).equals(layouts.get(table)))
@@ -165,13 +246,24 @@ final class Subscriber {
             long reached,
             Continuity continuity,
             BiFunction<ValueType, Object, @Nullable Object> values) {
-        List<Row> rows = isInvalid() ? List.of() : net(values);
+        List<Row> rows = isInvalid() || batch.isEmpty() ? List.of() : net(values);
         batch.clear();
         if (isInvalid()) {
             leave();
             return false;
         }
         long position = Math.min(reached, until);
+        if (!rows.isEmpty()) {
+            commit(rows, position, continuity);
+        } else if (!stale.isEmpty()) {
+            idle(position, continuity);
+        }
+        stale.clear();
+        batchStart = Long.MAX_VALUE;
+        return true;
+    }
+
+    private void commit(List<Row> rows, long position, Continuity continuity) {
         var next = new AtomicReference<>(checkpoint);
         Consumer<Transaction> advance =
                 tx -> {
@@ -187,7 +279,6 @@ final class Subscriber {
         } else {
             idle(position, continuity);
         }
-        return true;
     }
 
     /** Asks for a snapshot, because it {@link #isInvalid}. */
@@ -204,21 +295,22 @@ final class Subscriber {
 
     private List<Row> net(BiFunction<ValueType, Object, @Nullable Object> values) {
         try (GraphView view = graph.view(ViewAddress.MAIN)) {
-            var net = new NetChanges(view, tables);
+            var net = new NetChanges(view, mapping, tables, settings.tenant().isPresent());
             for (ChangeLog.Change change : batch) {
                 TableRows table = rows(change.table());
-                if (!net.add(
+                net.add(
                         table,
                         change.before().map(cells -> table.values(cells, values)),
-                        change.after().map(cells -> table.values(cells, values)))) {
-                    invalidate(Long.MAX_VALUE, "the log lacks a value of " + change.table());
-                }
+                        change.after().map(cells -> table.values(cells, values)),
+                        change.isInsert());
             }
-            net.respelled()
-                    .ifPresent(table ->
-                            invalidate(
-                                    Long.MAX_VALUE,
-                                    "a key of %s has changed its case".formatted(table)));
+            net.obstacle().ifPresent(reason -> invalidate(Long.MAX_VALUE, reason));
+            if (isInvalid()) {
+                return List.of();
+            }
+            if (!mapping.queries().isEmpty()) {
+                net.changedTables().forEach(table -> notice(batchStart, table, true));
+            }
             return net.rows();
         }
     }
@@ -265,6 +357,7 @@ final class Subscriber {
             Transaction tx, long position, Continuity continuity, CommitTimestamp changed) {
         assert isProven : "a commit of an unproven history";
         fence(tx);
+        StaleQueries.mark(tx, id, stale, batchStart, context.now(), settings.quiet());
         return SourceStore.CHECKPOINT.put(
                 tx,
                 id,

@@ -5,6 +5,7 @@ import dev.hedgerow.connectors.Connector;
 import dev.hedgerow.connectors.Database;
 import dev.hedgerow.connectors.FlatIterator;
 import dev.hedgerow.connectors.JsonCells;
+import dev.hedgerow.connectors.SourcePlan;
 import dev.hedgerow.connectors.TableMap;
 import dev.hedgerow.connectors.TableRows;
 import dev.hedgerow.dynamodb.TableView;
@@ -80,11 +81,15 @@ record TableConnector(Store store, String table) implements Connector.Followable
     }
 
     @Override
-    public Snapshot snapshot(
-            String slot,
-            List<TableMap> tables,
-            Optional<Database.Tenant> tenant,
-            Runnable beforeNewSlot) {
+    public SourcePlan trace(List<TableMap> tables, Optional<Database.Tenant> tenant) {
+        return SourcePlan.of(tables);
+    }
+
+    @Override
+    public void prepare(String slot, List<TableMap> tables, Runnable beforeNewSlot) {}
+
+    @Override
+    public Snapshot snapshot(String slot, List<TableMap> tables, Optional<Database.Tenant> tenant) {
         Session session = session();
         return new Snapshot(
                 session,
@@ -198,8 +203,9 @@ record TableConnector(Store store, String table) implements Connector.Followable
 
         @Override
         public Iterator<Map<String, @Nullable Object>> rows(
-                TableMap table, Optional<Tenant> tenant) {
-            var rows = new TableRows(table, Set.of());
+                TableMap table, Optional<Filter> filter) {
+            Optional<Tenant> tenant = filter.map(Filter::tenant);
+            var rows = new TableRows(table);
             return new FlatIterator<>(
                     view.items(),
                     item ->

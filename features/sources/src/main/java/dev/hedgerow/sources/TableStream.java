@@ -124,7 +124,8 @@ final class TableStream implements ChangeLog {
                                         table,
                                         Long.toString(stream),
                                         Optional.of(each.key()),
-                                        each.item()));
+                                        each.item(),
+                                        false));
             }
             long average = bytes / Math.max(1, commits.size());
             commits.forEach((commit, changes) ->

@@ -24,12 +24,23 @@ public interface ChangeLog extends AutoCloseable {
      * @param layout the {@link Layout#columns} of the table at that time
      * @param before at least the old key, if the row was deleted or got another one
      * @param after empty if it was deleted
+     * @param isInsert whether the row is certainly new
      */
     record Change(
             String table,
             String layout,
             Optional<Map<String, @Nullable Object>> before,
-            Optional<Map<String, @Nullable Object>> after) {}
+            Optional<Map<String, @Nullable Object>> after,
+            boolean isInsert) {
+        /** The half that the row's earlier tenant sees. */
+        public Change departure() {
+            return new Change(table, layout, before, Optional.empty(), false);
+        }
+
+        public Change arrival() {
+            return new Change(table, layout, Optional.empty(), after, isInsert);
+        }
+    }
 
     /**
      * @param commit its position

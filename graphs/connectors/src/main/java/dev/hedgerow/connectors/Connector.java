@@ -25,24 +25,26 @@ public interface Connector {
         /** Settings of the database that endanger it while it has a slot. */
         List<String> warnings();
 
+        /** Gives the queries of a mapping their {@link TableMap#reads}. Changes nothing. */
+        SourcePlan trace(List<TableMap> tables, Optional<Database.Tenant> tenant);
+
         /**
-         * Makes the slot cover the tables, and takes a snapshot.
+         * Makes the slot cover the tables.
          *
          * @param beforeNewSlot runs if the slot does not exist, so that earlier positions mean
          *     nothing
          */
-        Snapshot snapshot(
-                String slot,
-                List<TableMap> tables,
-                Optional<Database.Tenant> tenant,
-                Runnable beforeNewSlot);
+        void prepare(String slot, List<TableMap> tables, Runnable beforeNewSlot);
+
+        /** Needs {@link #prepare}. */
+        Snapshot snapshot(String slot, List<TableMap> tables, Optional<Database.Tenant> tenant);
 
         /** The present layouts of those of the tables that exist. */
         Map<String, ChangeLog.Layout> layouts(String slot, Set<String> tables);
 
         ChangeLog log(String slot);
 
-        /** Removes what {@link #snapshot} has created in the database. Idempotent. */
+        /** Removes what {@link #prepare} has created in the database. Idempotent. */
         void drop(String slot);
     }
 }

@@ -31,19 +31,43 @@ public interface Database extends AutoCloseable {
     /** Restricts every table that has the column to the rows with this value. */
     record Tenant(String column, String value) {}
 
+    /** A foreign key to the row whose tenant a row has. */
+    record Link(List<String> columns, TableMap parent) {}
+
+    /**
+     * The rows of a table that belong to a tenant.
+     *
+     * @param path leads to the table with the tenant column; empty if that is the table itself
+     */
+    record Filter(List<Link> path, Tenant tenant) {}
+
     /** The names of all tables, as {@code schema.table}. */
     List<String> tables();
 
     /** Empty if there is no such table. Every column is mapped to a property of its own name. */
     Optional<Table> describe(String table, Optional<String> query);
 
+    /** Whether a query is valid. The session stays usable. */
+    default boolean accepts(String query) {
+        return false;
+    }
+
     /** Whether columns exist only while rows have values for them. */
     default boolean isSchemaless() {
         return false;
     }
 
-    /** The rows at the session's snapshot, as raw values by the names of the mapped columns. */
-    Iterator<Map<String, @Nullable Object>> rows(TableMap table, Optional<Tenant> tenant);
+    /** The rows at the session's snapshot, as raw values by the names of the selected columns. */
+    Iterator<Map<String, @Nullable Object>> rows(TableMap table, Optional<Filter> filter);
+
+    /**
+     * A row of a query for each row of the table that it extends, with nulls where it has none.
+     * Only a database that accepts queries needs it.
+     */
+    default Iterator<Map<String, @Nullable Object>> extension(
+            TableMap query, Optional<Filter> filter, TableMap base, Optional<Filter> ofBase) {
+        throw new UnsupportedOperationException();
+    }
 
     @Override
     void close();

@@ -28,6 +28,11 @@ public final class Mappings {
                                     each.setNullHandling(
                                             JsonSetter.Value.construct(Nulls.AS_EMPTY, Nulls.FAIL)))
                     .withConfigOverride(
+                            Map.class,
+                            each ->
+                                    each.setNullHandling(
+                                            JsonSetter.Value.construct(Nulls.AS_EMPTY, Nulls.FAIL)))
+                    .withConfigOverride(
                             String.class,
                             each ->
                                     each.setNullHandling(

@@ -7,6 +7,7 @@ import dev.hedgerow.connectors.mapper.TenantRules;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Violation;
+import dev.hedgerow.schema.Schemas;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -25,6 +26,10 @@ public record SourcePlan(
         List<TableMap> tables, List<String> notes, List<Violation> problems, List<String> drift) {
     public static final int TABLES_MAX = 500;
 
+    public static SourcePlan of(List<TableMap> tables) {
+        return new SourcePlan(tables, List.of(), List.of(), List.of());
+    }
+
     /**
      * Proposes a mapping.
      *
@@ -37,8 +42,9 @@ public record SourcePlan(
     /**
      * Completes a user's mapping. A column that it does not list is left out, unless it lists none.
      */
-    public static SourcePlan complete(Database database, List<TableMap> tables) {
-        return new CatalogComparison(database, false, withoutLists(tables)).of(tables);
+    public static SourcePlan complete(
+            Database database, List<TableMap> tables, Schemas.Expressions expressions) {
+        return new CatalogComparison(database, false, withoutLists(tables), expressions).of(tables);
     }
 
     /** The tables for which a user's mapping lists no columns. */
@@ -54,18 +60,27 @@ public record SourcePlan(
      *
      * @param growing the tables whose new columns become properties; others leave them out
      */
-    public static SourcePlan evolve(Database database, List<TableMap> tables, Set<String> growing) {
-        return new CatalogComparison(database, true, growing).of(tables);
+    public static SourcePlan evolve(
+            Database database,
+            List<TableMap> tables,
+            Set<String> growing,
+            Schemas.Expressions expressions) {
+        return new CatalogComparison(database, true, growing, expressions).of(tables);
     }
 
     /**
-     * Adds the problems of tables that would give one tenant the rows of all.
+     * Gives child tables their parents, and adds the problems of tables that would give one tenant
+     * the rows of all.
      *
      * @param accepted tables that need no mark, because the graph has all their rows already
      */
-    public SourcePlan forTenants(Database database, String column, Set<String> accepted) {
-        var rules = new TenantRules(database, tables, column);
-        return with(rules.notes(), rules.problems(accepted));
+    public SourcePlan forTenants(Database database, Database.Tenant tenant, Set<String> accepted) {
+        return then(new TenantRules(database, tables, tenant, accepted).plan());
+    }
+
+    /** With the tables and the findings of a further step. */
+    public SourcePlan then(SourcePlan next) {
+        return new SourcePlan(next.tables, notes, problems, drift).with(next.notes, next.problems);
     }
 
     public SourcePlan with(List<String> moreNotes, List<Violation> moreProblems) {
@@ -95,13 +110,5 @@ public record SourcePlan(
      */
     public String schema() {
         return Declarations.of(tables);
-    }
-
-    /** The names of the tables that lack a column. */
-    public static List<String> without(List<TableMap> tables, String column) {
-        return tables.stream()
-                .filter(each -> each.column(column).isEmpty())
-                .map(TableMap::table)
-                .toList();
     }
 }

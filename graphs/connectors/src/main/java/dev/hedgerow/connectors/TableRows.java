@@ -3,6 +3,7 @@ package dev.hedgerow.connectors;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.files.SourceLocation;
+import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.schema.ValueType;
@@ -36,55 +37,73 @@ public final class TableRows {
     private final Map<String, Property> columns = new LinkedHashMap<>();
     private final Set<String> known;
     private final Set<String> skipped;
+    private final Schemas.Expressions expressions;
+
+    /** Compiled at the first row, because a follower has many idle graphs. */
+    private volatile @Nullable ComputedProperties computed;
 
     /**
      * @param skipped places that count as absent. The relationships to a skipped node are absent
      *     too
      */
-    public TableRows(TableMap table, Set<String> skipped) {
+    public TableRows(TableMap table, Set<String> skipped, Schemas.Expressions expressions) {
+        this.expressions = expressions;
         this.table = table;
         this.stored = table.stored();
         this.skipped = skipped;
         this.known =
                 table.columns().stream().map(TableMap.Column::name).collect(Collectors.toSet());
-        table.mapped()
+        table.selected()
                 .forEach(each ->
                         columns.put(
                                 each.name(),
                                 Schemas.property("column", each.type().orElseThrow())));
     }
 
-    /** All rows of a snapshot. */
+    /** For a table whose expressions are not needed. */
+    public TableRows(TableMap table) {
+        this(table, Set.of(), Schemas.Expressions.NONE);
+    }
+
+    /** The rows of some tables of a mapping, at a snapshot. */
     public static Iterator<Row> all(
             Database database,
+            MappedTables mapping,
             List<TableMap> tables,
             Optional<Database.Tenant> tenant,
-            Set<String> skipped) {
-        Function<TableMap, Optional<Database.Tenant>> own =
-                table -> tenant.filter(each -> table.column(each.column()).isPresent());
+            Set<String> skipped,
+            Schemas.Expressions expressions) {
+        Function<TableMap, Optional<Database.Filter>> own =
+                table -> tenant.flatMap(each -> mapping.filter(table, each));
         var spellings =
                 new KeySpellings(
-                        tables, table -> keys(database, table, own.apply(table)), (_, _) -> false);
+                        mapping.all(),
+                        table -> keys(database, table, own.apply(table)),
+                        (_, _) -> false);
         return new FlatIterator<>(
                 tables.iterator(),
                 table -> {
-                    var converter = new TableRows(table, skipped);
+                    var converter = new TableRows(table, skipped, expressions);
                     return new FlatIterator<>(
-                            database.rows(table, own.apply(table)),
+                            mapping.extendedBy(table)
+                                    .map(base ->
+                                            database.extension(
+                                                    table, own.apply(table), base, own.apply(base)))
+                                    .orElseGet(() -> database.rows(table, own.apply(table))),
                             row -> converter.rows(row, spellings).iterator());
                 });
     }
 
     private static Iterator<List<Object>> keys(
-            Database database, TableMap table, Optional<Database.Tenant> tenant) {
+            Database database, TableMap table, Optional<Database.Filter> filter) {
         TableMap narrow =
                 table.withColumns(
                         table.mapped().stream()
                                 .filter(each -> table.key().contains(each.name()))
                                 .toList());
-        var converter = new TableRows(narrow, Set.of());
+        var converter = new TableRows(narrow);
         return new FlatIterator<>(
-                database.rows(narrow, tenant),
+                database.rows(narrow, filter),
                 row -> List.of(converter.key(table.key(), row)).iterator());
     }
 
@@ -98,7 +117,24 @@ public final class TableRows {
                 .allMatch(each -> each.getValue() == null || known.contains(each.getKey()));
     }
 
-    /** The raw values of the mapped columns among the cells of a log. */
+    private ComputedProperties computed() {
+        ComputedProperties known = computed;
+        if (known == null) {
+            known = new ComputedProperties(table, expressions);
+            computed = known;
+        }
+        return known;
+    }
+
+    /** Whether a row whose unchanged values are unknown still tells how its node changes. */
+    public boolean canUpdate(Map<String, @Nullable Object> row) {
+        return table.ends().isEmpty()
+                && stored.stream()
+                        .noneMatch(each -> row.get(each.name()) == ChangeLog.Cell.UNCHANGED)
+                && computed().canCompute(row);
+    }
+
+    /** The raw values of the selected columns among the cells of a log. */
     public Map<String, @Nullable Object> values(
             Map<String, @Nullable Object> cells,
             BiFunction<ValueType, Object, @Nullable Object> raw) {
@@ -141,18 +177,26 @@ public final class TableRows {
 
     /**
      * The node with the relationships of its references, or the relationship of a join table.
-     * Nothing for a skipped row.
+     * Nothing for a skipped row, or for a relationship with a null in an end.
      */
     public List<Row> rows(Map<String, @Nullable Object> row, KeySpellings spellings) {
         List<Object> key = key(table.key(), row);
         var place = new SourceLocation(place(table.table(), key), 0);
         if (skipped.contains(place.file())
-                || table.ends().stream()
-                        .anyMatch(end -> isSkipped(end.target(), target(end, row, spellings)))) {
+                || table.ends().stream().anyMatch(end -> isAbsent(end, target(end, row, spellings)))
+                || (!skipped.isEmpty()
+                        && table.parent()
+                                .filter(each ->
+                                        isSkipped(each.target(), target(each, row, spellings)))
+                                .isPresent())) {
             return List.of();
         }
         var properties = new LinkedHashMap<String, @Nullable Object>();
         stored.forEach(each -> properties.put(each.property().orElseThrow(), row.get(each.name())));
+        Optional<Violation> failure = computed().compute(row, place.file(), properties);
+        if (failure.isPresent()) {
+            return List.of(new Row.BadRow(place, failure.get()));
+        }
         if (!table.ends().isEmpty()) {
             return List.of(
                     edge(
@@ -174,14 +218,16 @@ public final class TableRows {
         for (TableMap.Reference reference : table.references()) {
             List<Object> target = target(reference.key(), row, spellings);
             String at = place.file() + " " + reference.edge();
-            // a foreign key with a null refers to nothing, as with SQL's MATCH SIMPLE
-            if (target.size() == reference.columns().size()
-                    && !skipped.contains(at)
-                    && !isSkipped(reference.target(), target)) {
+            if (!skipped.contains(at) && !isAbsent(reference.key(), target)) {
                 rows.add(edge(new SourceLocation(at, 0), reference.edge(), key, target, Map.of()));
             }
         }
         return rows;
+    }
+
+    /** A foreign key with a null refers to nothing, as with SQL's {@code MATCH SIMPLE}. */
+    private boolean isAbsent(TableMap.ForeignKey key, List<Object> target) {
+        return target.size() < key.columns().size() || isSkipped(key.target(), target);
     }
 
     private boolean isSkipped(String other, List<Object> key) {

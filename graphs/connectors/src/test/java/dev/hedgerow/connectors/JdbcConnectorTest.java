@@ -1,5 +1,6 @@
 package dev.hedgerow.connectors;
 
+import static dev.hedgerow.schema.Schemas.Expressions.NONE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -125,7 +126,7 @@ final class JdbcConnectorTest {
 
         try (Database database = open()) {
             Set<String> skipped = Set.of("PUBLIC.PEOPLE[1]");
-            assertThat(Rows.of(TableRows.all(database, tables, Optional.empty(), skipped)))
+            assertThat(Rows.of(database, tables, Optional.empty(), skipped))
                     .containsExactlyInAnyOrder(
                             "Item{ID=7, PRICE=1.50}", "Person{ID=2, NAME=Bob, BOSS_ID=1}");
         }
@@ -137,7 +138,7 @@ final class JdbcConnectorTest {
         var tenant = Optional.of(new Database.Tenant("NAME", "Ann"));
 
         try (Database database = open()) {
-            assertThat(Rows.of(TableRows.all(database, tables, tenant, Set.of())))
+            assertThat(Rows.of(database, tables, tenant, Set.of()))
                     .containsExactlyInAnyOrder(
                             "Item{ID=7, PRICE=1.50}", "Person{ID=1, NAME=Ann, BOSS_ID=null}");
         }
@@ -172,7 +173,7 @@ final class JdbcConnectorTest {
 
         try (Database database = open()) {
             List<TableMap> tables =
-                    SourcePlan.complete(database, Mappings.parse(List.of(written)))
+                    SourcePlan.complete(database, Mappings.parse(List.of(written)), NONE)
                             .orThrow()
                             .tables();
 
@@ -193,14 +194,14 @@ final class JdbcConnectorTest {
 
         try (Database database = open()) {
             SourcePlan evolved =
-                    SourcePlan.evolve(database, tables, Set.of("PUBLIC.PEOPLE")).orThrow();
+                    SourcePlan.evolve(database, tables, Set.of("PUBLIC.PEOPLE"), NONE).orThrow();
 
             assertThat(evolved.schema()).contains("BORN: Date?", "PRICE: String?");
             assertThat(evolved.drift())
                     .satisfiesExactly(
                             each -> assertThat(each).contains("PRICE", "Decimal(9,2) to String"),
                             each -> assertThat(each).contains("LIKES no longer exists"));
-            assertThat(SourcePlan.complete(database, tables).problems())
+            assertThat(SourcePlan.complete(database, tables, NONE).problems())
                     .extracting(Violation::place)
                     .containsExactly("PUBLIC.LIKES");
         }
@@ -249,7 +250,7 @@ final class JdbcConnectorTest {
         sql("ALTER TABLE people ADD ssn varchar");
 
         try (Database database = open()) {
-            SourcePlan evolved = SourcePlan.evolve(database, tables, Set.of()).orThrow();
+            SourcePlan evolved = SourcePlan.evolve(database, tables, Set.of(), NONE).orThrow();
 
             assertThat(evolved.schema()).doesNotContain("SSN");
             assertThat(evolved.tables().getFirst().leftOut()).containsExactly("SSN");

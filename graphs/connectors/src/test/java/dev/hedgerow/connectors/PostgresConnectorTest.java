@@ -87,7 +87,8 @@ final class PostgresConnectorTest {
     }
 
     private Connector.Followable.Snapshot snapshot() {
-        return connector.snapshot(name, tables(), Optional.empty(), () -> newSlots++);
+        connector.prepare(name, tables(), () -> newSlots++);
+        return connector.snapshot(name, tables(), Optional.empty());
     }
 
     /** The log from now on. */
@@ -172,8 +173,7 @@ final class PostgresConnectorTest {
             sql(insert);
             Map<String, @Nullable Object> cells =
                     next(log).changes().getFirst().after().orElseThrow();
-            Map<String, @Nullable Object> logged =
-                    new TableRows(table, Set.of()).values(cells, log::value);
+            Map<String, @Nullable Object> logged = new TableRows(table).values(cells, log::value);
 
             try (Database database = connector.open()) {
                 assertThat(database.rows(table, Optional.empty()).next()).isEqualTo(logged);
@@ -378,7 +378,8 @@ final class PostgresConnectorTest {
                 assertThat(connector.obstacles(mapping, tenant))
                         .as("%s, %s", column, identity)
                         .isEmpty();
-                var snapshot = connector.snapshot(name, mapping, tenant, () -> {});
+                connector.prepare(name, mapping, () -> {});
+                var snapshot = connector.snapshot(name, mapping, tenant);
                 snapshot.database().close();
                 try (ChangeLog log = logFrom(snapshot.start().position())) {
                     sql("UPDATE items SET org = 2; DELETE FROM items");

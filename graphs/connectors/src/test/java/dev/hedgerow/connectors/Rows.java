@@ -1,6 +1,7 @@
 package dev.hedgerow.connectors;
 
 import dev.hedgerow.files.Row;
+import dev.hedgerow.schema.Schemas;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -12,7 +13,22 @@ final class Rows {
     private Rows() {}
 
     static List<String> of(Database database, List<TableMap> tables) {
-        return of(TableRows.all(database, tables, Optional.empty(), Set.of()));
+        return of(database, tables, Optional.empty(), Set.of());
+    }
+
+    static List<String> of(
+            Database database,
+            List<TableMap> tables,
+            Optional<Database.Tenant> tenant,
+            Set<String> skipped) {
+        return of(
+                TableRows.all(
+                        database,
+                        new MappedTables(tables),
+                        tables,
+                        tenant,
+                        skipped,
+                        Schemas.Expressions.NONE));
     }
 
     static List<String> of(Iterator<Row> rows) {

@@ -109,6 +109,11 @@ public final class Graphs {
         this.ids = new Ids(this.environment);
     }
 
+    /** The compiler of {@code @convert}. */
+    public Schemas.Expressions expressions() {
+        return schemas.expressions();
+    }
+
     /**
      * Creates a graph with the branch main, whose first commit is the creation.
      *

@@ -6,10 +6,15 @@ import dev.hedgerow.cli.terminal.ProgressBar;
 import dev.hedgerow.cli.terminal.TextFormat;
 import dev.hedgerow.connectors.Connectors;
 import dev.hedgerow.connectors.Database;
+import dev.hedgerow.connectors.MappedTables;
 import dev.hedgerow.connectors.Mappings;
 import dev.hedgerow.connectors.SourcePlan;
+import dev.hedgerow.connectors.TableMap;
 import dev.hedgerow.connectors.TableRows;
 import dev.hedgerow.files.Row;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.schema.Values;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -46,10 +51,20 @@ record PostgresImport(Session session, String address, DatabaseOptions options) 
                             .open()) {
                 plan =
                         options.mapping()
-                                .map(tree -> SourcePlan.complete(database, Mappings.parse(tree)))
+                                .map(tree ->
+                                        SourcePlan.complete(
+                                                database,
+                                                plain(Mappings.parse(tree)),
+                                                Schemas.Expressions.NONE))
                                 .orElseGet(() -> SourcePlan.propose(database, options.tables))
                                 .orThrow();
-                TableRows.all(database, plan.tables(), Optional.empty(), Set.of())
+                TableRows.all(
+                                database,
+                                new MappedTables(plan.tables()),
+                                plan.tables(),
+                                Optional.empty(),
+                                Set.of(),
+                                Schemas.Expressions.NONE)
                         .forEachRemaining(row -> {
                             add(rows, row);
                             long count = rows.rows();
@@ -96,5 +111,19 @@ record PostgresImport(Session session, String address, DatabaseOptions options) 
             case Map<?, ?> _, Number _ -> value;
             default -> Values.toJson(value, false);
         };
+    }
+
+    /** The command reads the database itself, and has no query engine. */
+    private static List<TableMap> plain(List<TableMap> tables) {
+        var mapping = new MappedTables(tables);
+        for (TableMap table : tables) {
+            if (!table.computed().isEmpty() || mapping.extendedBy(table).isPresent()) {
+                throw HedgerowException.of(
+                        Failure.INVALID_REQUEST,
+                        "Only a source can compute properties or add them with a query, as the mapping does for %s: use 'hedgerow source add --mode refresh', and then 'source remove'"
+                                .formatted(table.table()));
+            }
+        }
+        return tables;
     }
 }

@@ -138,8 +138,8 @@ public interface Dialect {
         };
     }
 
-    /** Binds the only parameter to the text of a value of any type. */
-    default void bind(PreparedStatement statement, String value) throws SQLException {
-        statement.setString(1, value);
+    /** Binds a parameter to the text of a value of any type. */
+    default void bind(PreparedStatement statement, int index, String value) throws SQLException {
+        statement.setString(index, value);
     }
 }

@@ -13,6 +13,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
+import java.sql.Savepoint;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -94,6 +95,22 @@ public final class JdbcDatabase implements Database {
                             dialect.children(session, relation),
                             notes);
                 }));
+    }
+
+    @Override
+    public boolean accepts(String query) {
+        Savepoint before = session.call(Connection::setSavepoint);
+        try {
+            return describe("a table", Optional.of(query)).isPresent();
+        } catch (HedgerowException e) {
+            if (e.failure() != Failure.INVALID_REQUEST) {
+                throw e;
+            }
+            return session.call(connection -> {
+                connection.rollback(before);
+                return false;
+            });
+        }
     }
 
     private String from(String table, Optional<String> query) {
@@ -198,8 +215,68 @@ public final class JdbcDatabase implements Database {
     }
 
     @Override
-    public Iterator<Map<String, @Nullable Object>> rows(TableMap table, Optional<Tenant> tenant) {
-        PreparedStatement statement = session.call(connection -> select(connection, table, tenant));
+    public Iterator<Map<String, @Nullable Object>> rows(TableMap table, Optional<Filter> filter) {
+        var columns =
+                new ArrayList<>(table.selected().stream().map(TableMap.Column::name).toList());
+        Optional<Tenant> tenant = filter.filter(each -> each.path().isEmpty()).map(Filter::tenant);
+        tenant.ifPresent(each -> columns.add(each.column()));
+        return rows(
+                table,
+                session.call(connection -> select(connection, table, columns, filter)),
+                filter.stream().toList(),
+                tenant);
+    }
+
+    @Override
+    public Iterator<Map<String, @Nullable Object>> extension(
+            TableMap query, Optional<Filter> filter, TableMap base, Optional<Filter> ofBase) {
+        List<String> names = query.selected().stream().map(TableMap.Column::name).toList();
+        String sql =
+                session.call(connection -> {
+                    var columns = new StringJoiner(", ");
+                    var join = new StringJoiner(" AND ");
+                    for (String name : names) {
+                        String column = "e." + Dialect.quoted(connection, name);
+                        if (query.key().contains(name)) {
+                            String key =
+                                    "b."
+                                            + Dialect.quoted(
+                                                    connection,
+                                                    base.key().get(query.key().indexOf(name)));
+                            join.add(column + " = " + key);
+                            column = key;
+                        }
+                        columns.add(column);
+                    }
+                    return "SELECT %s FROM (%s) b LEFT JOIN (%s) e ON %s"
+                            .formatted(
+                                    columns,
+                                    select(connection, base, base.key(), ofBase),
+                                    select(connection, query, names, filter),
+                                    join);
+                });
+        return rows(
+                query,
+                sql,
+                Stream.concat(ofBase.stream(), filter.stream()).toList(),
+                Optional.empty());
+    }
+
+    /**
+     * @param filters one for each parameter
+     * @param tenant if its column follows the selected ones
+     */
+    private Iterator<Map<String, @Nullable Object>> rows(
+            TableMap table, String sql, List<Filter> filters, Optional<Tenant> tenant) {
+        PreparedStatement statement =
+                session.call(connection -> {
+                    PreparedStatement prepared = connection.prepareStatement(sql);
+                    prepared.setFetchSize(FIRST_FETCH_ROWS);
+                    for (int i = 0; i < filters.size(); i++) {
+                        dialect.bind(prepared, i + 1, filters.get(i).tenant().value());
+                    }
+                    return prepared;
+                });
         var cursor =
                 new Cursor(table, tenant, statement, session.call(_ -> statement.executeQuery()));
         return Stream.generate(() -> session.call(_ -> cursor.next()))
@@ -208,30 +285,40 @@ public final class JdbcDatabase implements Database {
                 .iterator();
     }
 
-    private PreparedStatement select(Connection connection, TableMap table, Optional<Tenant> tenant)
+    private String select(
+            Connection connection, TableMap table, List<String> columns, Optional<Filter> filter)
             throws SQLException {
-        var columns = new StringJoiner(", ");
-        for (TableMap.Column column : table.mapped()) {
-            columns.add(Dialect.quoted(connection, column.name()));
+        String all =
+                "SELECT "
+                        + quoted(connection, columns)
+                        + " FROM "
+                        + from(table.table(), table.query());
+        if (filter.isEmpty()) {
+            return all;
         }
-        String filter = "";
-        if (tenant.isPresent()) {
-            String column = Dialect.quoted(connection, tenant.get().column());
-            columns.add(column);
-            filter = " WHERE " + column + " = ?";
+        List<Link> path = filter.get().path();
+        Tenant tenant = filter.get().tenant();
+        if (path.isEmpty()) {
+            return all + " WHERE " + Dialect.quoted(connection, tenant.column()) + " = ?";
         }
-        PreparedStatement statement =
-                connection.prepareStatement(
-                        "SELECT "
-                                + columns
-                                + " FROM "
-                                + from(table.table(), table.query())
-                                + filter);
-        statement.setFetchSize(FIRST_FETCH_ROWS);
-        if (tenant.isPresent()) {
-            dialect.bind(statement, tenant.get().value());
+        TableMap parent = path.getFirst().parent();
+        return "%s WHERE (%s) IN (%s)"
+                .formatted(
+                        all,
+                        quoted(connection, path.getFirst().columns()),
+                        select(
+                                connection,
+                                parent,
+                                parent.key(),
+                                Optional.of(new Filter(path.subList(1, path.size()), tenant))));
+    }
+
+    private static String quoted(Connection connection, List<String> names) throws SQLException {
+        var list = new StringJoiner(", ");
+        for (String name : names) {
+            list.add(Dialect.quoted(connection, name));
         }
-        return statement;
+        return list.toString();
     }
 
     private final class Cursor {
@@ -247,7 +334,7 @@ public final class JdbcDatabase implements Database {
                 Optional<Tenant> tenant,
                 PreparedStatement statement,
                 ResultSet result) {
-            this.columns = table.mapped();
+            this.columns = table.selected();
             this.types = columns.stream().map(Declarations::type).toList();
             this.tenant = tenant;
             this.statement = statement;

@@ -1,12 +1,18 @@
 package dev.hedgerow.connectors.mapper;
 
+import dev.hedgerow.connectors.ComputedProperties;
 import dev.hedgerow.connectors.Database;
+import dev.hedgerow.connectors.MappedTables;
 import dev.hedgerow.connectors.SourcePlan;
 import dev.hedgerow.connectors.TableMap;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Violation;
+import dev.hedgerow.schema.Schemas;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -16,6 +22,7 @@ public final class CatalogComparison {
     private final Database database;
     private final boolean evolves;
     private final Set<String> growing;
+    private final Schemas.Expressions expressions;
     private final List<String> notes = new ArrayList<>();
     private final List<String> drift = new ArrayList<>();
     private final List<Violation> problems = new ArrayList<>();
@@ -25,7 +32,12 @@ public final class CatalogComparison {
      *     mistake of the mapping's author
      * @param growing the tables that take the columns which the mapping does not list
      */
-    public CatalogComparison(Database database, boolean evolves, Set<String> growing) {
+    public CatalogComparison(
+            Database database,
+            boolean evolves,
+            Set<String> growing,
+            Schemas.Expressions expressions) {
+        this.expressions = expressions;
         this.growing = growing;
         this.database = database;
         this.evolves = evolves;
@@ -35,15 +47,18 @@ public final class CatalogComparison {
         MappingRules.limit(mapping.size());
         var tables = new ArrayList<TableMap>();
         var catalog = new ArrayList<Database.Table>();
-        for (TableMap table : mapping) {
+        for (TableMap table : Renames.ofTables(database, mapping)) {
             database.describe(table.table(), table.query())
                     .ifPresentOrElse(
                             found -> {
                                 catalog.add(found);
-                                tables.add(table.withColumns(columns(table, found)));
+                                tables.add(completed(Renames.ofColumns(table, found), found));
                             },
                             () -> missing(table.table()));
         }
+        var all = new MappedTables(List.copyOf(tables));
+        tables.replaceAll(
+                table -> all.extendedBy(table).map(base -> extension(table, base)).orElse(table));
         Set<String> names = tables.stream().map(TableMap::table).collect(Collectors.toSet());
         if (evolves) {
             tables.replaceAll(table -> withRemainingReferences(table, names));
@@ -60,15 +75,101 @@ public final class CatalogComparison {
                                         && each.columns().stream()
                                                 .allMatch(name -> table.column(name).isPresent()))
                         .toList();
-        return new TableMap(
-                table.table(),
-                table.query(),
-                table.type(),
-                table.key(),
-                table.columns(),
-                remaining,
-                table.ends(),
-                table.shared());
+        return table.with(table.key(), table.columns(), remaining);
+    }
+
+    private TableMap completed(TableMap table, Database.Table found) {
+        TableMap completed =
+                table.with(
+                                table.key().isEmpty() ? found.key() : table.key(),
+                                columns(table, found),
+                                table.references())
+                        .withReads(List.of());
+        if (!evolves
+                && table.parent().filter(each -> !found.foreignKeys().contains(each)).isPresent()) {
+            problems.add(
+                    new Violation(
+                            table.table(),
+                            "its parent must be a foreign key of the database, got "
+                                    + table.parent().get().columns(),
+                            "add that constraint, or the tenant column"));
+        }
+        return table.computed().isEmpty() ? completed : withInputs(completed, found);
+    }
+
+    /** Of the columns that are left out, exactly the inputs of expressions get a type. */
+    private TableMap withInputs(TableMap table, Database.Table found) {
+        Map<String, Optional<String>> types =
+                found.columns().stream()
+                        .collect(
+                                Collectors.toMap(
+                                        TableMap.Column::name,
+                                        TableMap.Column::type,
+                                        (first, _) -> first));
+        TableMap typed =
+                table.withColumns(
+                        table.columns().stream()
+                                .map(each ->
+                                        each.property().isPresent()
+                                                ? each
+                                                : each.as(
+                                                        Optional.empty(),
+                                                        types.getOrDefault(
+                                                                each.name(), each.type())))
+                                .toList());
+        try {
+            var computed = new ComputedProperties(typed, expressions);
+            return typed.withColumns(
+                    typed.columns().stream()
+                            .map(each ->
+                                    each.property().isPresent() || computed.reads(each.name())
+                                            ? each
+                                            : each.as(Optional.empty(), Optional.empty()))
+                            .toList());
+        } catch (HedgerowException e) {
+            if (e.failure() != Failure.SCHEMA_INVALID) {
+                throw e;
+            }
+            problems.add(
+                    new Violation(
+                            table.table(),
+                            "a computed property is invalid: "
+                                    + (e.violations().isEmpty()
+                                            ? e.getMessage()
+                                            : e.violations().getFirst().place()
+                                                    + ": "
+                                                    + e.violations().getFirst().problem()),
+                            "correct its type, or its expression, whose variables are the columns of the row"));
+            return table;
+        }
+    }
+
+    /**
+     * Its key finds the nodes of the table, and columns of that table, such as the tenant's, add
+     * nothing.
+     */
+    private TableMap extension(TableMap query, TableMap base) {
+        List<String> key = query.key().isEmpty() ? base.key() : query.key();
+        var columns = new ArrayList<TableMap.Column>();
+        for (TableMap.Column column : query.columns()) {
+            int index = key.indexOf(column.name());
+            Optional<TableMap.Column> ofKey =
+                    Optional.of(index)
+                            .filter(each -> each >= 0 && each < base.key().size())
+                            .map(base.key()::get)
+                            .flatMap(base::column);
+            boolean isRepeated =
+                    growing.contains(query.table())
+                            && column.property().isPresent()
+                            && base.column(column.name()).isPresent();
+            columns.add(
+                    ofKey.map(each -> column.as(each.property(), each.type()))
+                            .orElse(
+                                    isRepeated
+                                            ? column.as(Optional.empty(), column.type())
+                                            : column));
+        }
+        return query.with(key, columns, query.references());
     }
 
     private void missing(String name) {
@@ -95,7 +196,25 @@ public final class CatalogComparison {
                 missing(table.table() + "." + column.name());
             }
         }
-        if (growing.contains(table.table())) {
+        var twins = new ArrayList<TableMap.Column>();
+        for (TableMap.Column each : List.copyOf(unlisted.values())) {
+            Optional<String> other = table.otherName(each.name());
+            // while the database has both names, the mapping reads the one that it knows, or else
+            // the old one
+            if (other.filter(
+                            name ->
+                                    columns.stream().anyMatch(it -> it.name().equals(name))
+                                            || (unlisted.containsKey(name)
+                                                    && table.oldName(each.name()).isPresent()))
+                    .isPresent()) {
+                twins.add(unlisted.remove(each.name()).as(Optional.empty(), Optional.empty()));
+            } else {
+                table.oldName(each.name())
+                        .ifPresent(old ->
+                                unlisted.put(each.name(), each.as(Optional.of(old), each.type())));
+            }
+        }
+        if (table.isAmong(growing)) {
             if (evolves && columns.size() < table.columns().size() && !unlisted.isEmpty()) {
                 drift.add(
                         "%s would gain %s, with values from the database"
@@ -105,14 +224,9 @@ public final class CatalogComparison {
             notes.addAll(found.notes());
         } else {
             unlisted.values()
-                    .forEach(each ->
-                            columns.add(
-                                    new TableMap.Column(
-                                            each.name(),
-                                            each.declared(),
-                                            Optional.empty(),
-                                            Optional.empty())));
+                    .forEach(each -> columns.add(each.as(Optional.empty(), Optional.empty())));
         }
+        columns.addAll(twins);
         return columns;
     }
 

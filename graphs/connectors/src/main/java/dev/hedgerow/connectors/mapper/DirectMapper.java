@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * A table becomes a node type, a foreign key a relationship type, and a table whose key is two
@@ -109,15 +110,29 @@ public final class DirectMapper {
                                         new TableMap.Reference(
                                                 edge(type, key), key.columns(), key.target()))
                                 .toList();
-        return new TableMap(
+        if (!isJoin && keys.size() == 2 && !isReferenced(table)) {
+            offer(table, keys);
+        }
+        return TableMap.of(
                 table.name(),
-                Optional.empty(),
                 type,
                 table.key(),
                 table.columns(),
                 references,
-                isJoin ? keys : List.of(),
-                Optional.empty());
+                isJoin ? keys : List.of());
+    }
+
+    /** Whether such a table is a join table is a question of meaning. */
+    private void offer(Database.Table table, List<TableMap.ForeignKey> keys) {
+        notes.add(
+                "%s can be a relationship type: replace its \"references\" with \"ends\": %s"
+                        .formatted(table.name(), JsonMapper.shared().writeValueAsString(keys)));
+    }
+
+    private boolean isReferenced(Database.Table table) {
+        return tables.values().stream()
+                .flatMap(other -> other.foreignKeys().stream())
+                .anyMatch(key -> key.target().equals(table.name()));
     }
 
     private boolean isJoin(Database.Table table, List<TableMap.ForeignKey> keys) {
@@ -127,9 +142,7 @@ public final class DirectMapper {
                         .collect(Collectors.toSet())
                         .equals(ValueMap.setOf(table.key()))
                 && keys.stream().allMatch(key -> key.columns().size() < table.key().size())
-                && tables.values().stream()
-                        .flatMap(other -> other.foreignKeys().stream())
-                        .noneMatch(key -> key.target().equals(table.name()));
+                && !isReferenced(table);
     }
 
     private String edge(String type, TableMap.ForeignKey key) {

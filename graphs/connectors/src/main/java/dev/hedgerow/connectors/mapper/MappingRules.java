@@ -1,11 +1,11 @@
 package dev.hedgerow.connectors.mapper;
 
 import dev.hedgerow.connectors.Database;
+import dev.hedgerow.connectors.MappedTables;
 import dev.hedgerow.connectors.SourcePlan;
 import dev.hedgerow.connectors.TableMap;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.kernel.ValueMap;
 import dev.hedgerow.kernel.Violation;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -14,15 +14,20 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Checks that a mapping is consistent and complete. */
 final class MappingRules {
     private final Map<String, TableMap> tables = new HashMap<>();
     private final Set<String> types = new HashSet<>();
+    private final Set<List<String>> properties = new HashSet<>();
     private final List<Violation> problems = new ArrayList<>();
 
-    private MappingRules() {}
+    private final MappedTables mapping;
+
+    private MappingRules(MappedTables mapping) {
+        this.mapping = mapping;
+    }
 
     static void limit(int tables) {
         if (tables < 1 || tables > SourcePlan.TABLES_MAX) {
@@ -37,7 +42,7 @@ final class MappingRules {
      * @param catalog the entries of its tables
      */
     static List<Violation> problems(List<TableMap> mapping, Collection<Database.Table> catalog) {
-        var rules = new MappingRules();
+        var rules = new MappingRules(new MappedTables(mapping));
         mapping.forEach(each ->
                 rules.require(
                         rules.tables.put(each.table(), each) == null,
@@ -59,7 +64,7 @@ final class MappingRules {
                                         table.name(),
                                         "the graph would lack its rows in %s, which inherits from it"
                                                 .formatted(child),
-                                        "map the inheriting tables too, or read it with a 'query' in the mode 'refresh'")));
+                                        "map the inheriting tables too, or read it with a 'query'")));
     }
 
     private void check(TableMap table) {
@@ -67,8 +72,19 @@ final class MappingRules {
                 !table.key().isEmpty(),
                 table,
                 "it has no key",
-                "add a primary key, leave the table out, or name the 'key' in the mapping of a refreshed source");
-        named(table, table.type());
+                "add a primary key, leave the table out, or name the 'key' of a query or of a refreshed source");
+        mapping.extendedBy(table)
+                .ifPresentOrElse(
+                        base -> checkExtension(table, base), () -> named(table, table.type()));
+        checkProperties(table);
+        table.parent().ifPresent(parent -> refers(table, parent.columns(), parent.target()));
+        require(
+                table.query().isPresent()
+                        ? table.renamedTo().isEmpty()
+                        : table.nextQuery().isEmpty(),
+                table,
+                "only a table can have 'renamedTo', and only a query 'nextQuery'",
+                "correct the mapping");
         mapped(table, table.key());
         for (TableMap.Column column : table.mapped()) {
             require(
@@ -85,15 +101,36 @@ final class MappingRules {
         table.ends().forEach(end -> refers(table, end.columns(), end.target()));
         require(
                 table.ends().isEmpty()
-                        || (table.ends().size() == 2
-                                && table.references().isEmpty()
-                                && table.ends().stream()
-                                        .flatMap(end -> end.columns().stream())
-                                        .collect(Collectors.toSet())
-                                        .equals(ValueMap.setOf(table.key()))),
+                        || (table.ends().size() == 2 && table.references().isEmpty()),
                 table,
-                "a relationship type must have two 'ends' whose columns are its key, and no 'references'",
+                "a relationship type must have two 'ends', and no 'references'",
                 "map the table to a node type");
+    }
+
+    private void checkExtension(TableMap query, TableMap base) {
+        require(
+                base.ends().isEmpty()
+                        && query.links().isEmpty()
+                        && query.key().size() == base.key().size(),
+                query,
+                "to add properties to %s, that must be a node type, and the query must have a key like %s and no relationships"
+                        .formatted(base.type(), base.key()),
+                "correct the mapping, or give it another type");
+    }
+
+    private void checkProperties(TableMap table) {
+        boolean isExtension = mapping.extendedBy(table).isPresent();
+        Stream.concat(
+                        table.stored().stream()
+                                .filter(each -> !isExtension || !table.key().contains(each.name()))
+                                .map(each -> each.property().orElseThrow()),
+                        table.computed().stream().map(TableMap.Computed::property))
+                .forEach(name ->
+                        require(
+                                properties.add(List.of(table.type(), name)),
+                                table,
+                                "the property %s.%s occurs twice".formatted(table.type(), name),
+                                "rename one, or leave the column out"));
     }
 
     private void named(TableMap table, String type) {
@@ -113,7 +150,10 @@ final class MappingRules {
         mapped(table, columns);
         TableMap target = tables.get(name);
         require(
-                target != null && target.ends().isEmpty() && target.key().size() == columns.size(),
+                target != null
+                        && target.ends().isEmpty()
+                        && mapping.extendedBy(target).isEmpty()
+                        && target.key().size() == columns.size(),
                 table,
                 "%s refers to %s, which is not a node type with a matching key"
                         .formatted(columns, name),

@@ -1,6 +1,8 @@
 package dev.hedgerow.connectors.mapper;
 
 import dev.hedgerow.connectors.Database;
+import dev.hedgerow.connectors.MappedTables;
+import dev.hedgerow.connectors.SourcePlan;
 import dev.hedgerow.connectors.TableMap;
 import dev.hedgerow.kernel.Violation;
 import java.util.ArrayDeque;
@@ -12,83 +14,157 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
- * A table without the tenant column gives every tenant all its rows, so the mapping must mark it as
- * shared. The mark is suggested only where no foreign key hints that the rows belong to tenants.
+ * A table without the tenant column belongs to the tenant of its parent. Without a parent it gives
+ * every tenant all its rows, so the mapping must mark it as shared. The mark is suggested only
+ * where no foreign key hints that the rows belong to tenants.
  */
 public final class TenantRules {
     private static final String OWNED =
-            "leave it out, add the column, or select the column with a 'query' in the mode 'refresh'";
+            "leave it out, add the column, map the table of its parent, or select the column with a 'query'";
 
     private final Database database;
+    private final Database.Tenant tenant;
     private final String column;
+    private final Set<String> accepted;
     private final Map<String, TableMap> tables = new LinkedHashMap<>();
-    private final Map<String, List<TableMap.ForeignKey>> links = new HashMap<>();
-
-    public TenantRules(Database database, List<TableMap> mapping, String column) {
-        this.database = database;
-        this.column = column;
-        mapping.forEach(each -> tables.put(each.table(), each));
-    }
+    private final Map<String, Optional<Database.Table>> catalog = new HashMap<>();
 
     /**
      * @param accepted tables that need no mark
      */
-    public List<Violation> problems(Set<String> accepted) {
-        var problems = new ArrayList<Violation>();
-        for (TableMap table : tables.values()) {
-            boolean isShared = table.shared().orElse(false);
-            if (table.column(column).isPresent() && isShared) {
-                problems.add(
-                        new Violation(
-                                table.table(),
-                                "it is marked as shared, but has the tenant column " + column,
-                                "remove the mark"));
-            } else if (isShared) {
-                Stream.concat(
-                                table.ends().stream(),
-                                table.references().stream().map(TableMap.Reference::key))
-                        .map(TableMap.ForeignKey::target)
-                        .filter(this::isFiltered)
-                        .findFirst()
-                        .ifPresent(target ->
-                                problems.add(
-                                        new Violation(
-                                                table.table(),
-                                                "it is marked as shared, but its rows refer to those of single tenants in "
-                                                        + target,
-                                                "remove the mark, and " + OWNED)));
-            } else if (table.column(column).isEmpty() && !accepted.contains(table.table())) {
-                problems.add(
-                        new Violation(
-                                table.table(),
-                                "it has no column %s, so every tenant would get all its rows"
-                                        .formatted(column),
-                                advice(table)));
-            }
-        }
-        return problems;
+    public TenantRules(
+            Database database,
+            List<TableMap> mapping,
+            Database.Tenant tenant,
+            Set<String> accepted) {
+        this.database = database;
+        this.tenant = tenant;
+        this.column = tenant.column();
+        this.accepted = accepted;
+        mapping.forEach(each -> tables.put(each.table(), each));
     }
 
-    /** Says which shared tables look as if their rows belonged to tenants. */
-    public List<String> notes() {
+    public SourcePlan plan() {
+        // the nearest parent first
+        for (List<TableMap> children = adopted(); !children.isEmpty(); children = adopted()) {
+            children.forEach(each -> tables.put(each.table(), each));
+        }
+        return new SourcePlan(
+                List.copyOf(tables.values()),
+                notes(),
+                tables.values().stream().flatMap(each -> problem(each).stream()).toList(),
+                List.of());
+    }
+
+    /** A relationship needs both its ends, so either is its parent. */
+    private List<TableMap> adopted() {
         return tables.values().stream()
-                .filter(each -> each.shared().orElse(false))
-                .flatMap(each ->
-                        owner(each.table())
-                                .map(reason ->
-                                        "Every tenant gets all rows of %s, which is marked as shared, although %s"
-                                                .formatted(each.table(), reason))
-                                .stream())
+                .filter(each -> each.parent().isEmpty() && isUnmarked(each))
+                .flatMap(table -> {
+                    List<TableMap.ForeignKey> parents = parents(table);
+                    return parents.stream()
+                            .filter(each -> parents.size() == 1 || table.ends().contains(each))
+                            .limit(1)
+                            .map(table::withParent);
+                })
                 .toList();
     }
 
+    private List<TableMap.ForeignKey> parents(TableMap table) {
+        return described(table).stream()
+                .flatMap(each -> each.foreignKeys().stream())
+                .filter(key ->
+                        isFiltered(key.target())
+                                && Optional.ofNullable(tables.get(key.target()))
+                                        .filter(each ->
+                                                each.query().isEmpty() && each.ends().isEmpty())
+                                        .isPresent())
+                .toList();
+    }
+
+    private boolean isUnmarked(TableMap table) {
+        return !isFiltered(table.table())
+                && !table.shared().orElse(false)
+                && !accepted.contains(table.table());
+    }
+
+    private Optional<Violation> problem(TableMap table) {
+        if (!table.shared().orElse(false)) {
+            return isUnmarked(table)
+                    ? Optional.of(
+                            new Violation(
+                                    table.table(),
+                                    "it has no column %s, so every tenant would get all its rows"
+                                            .formatted(column),
+                                    advice(table)))
+                    : table.parent()
+                            .filter(key ->
+                                    !key.columns().stream()
+                                            .allMatch(name ->
+                                                    table.column(name)
+                                                            .flatMap(TableMap.Column::property)
+                                                            .isPresent()))
+                            .map(key ->
+                                    new Violation(
+                                            table.table(),
+                                            "it belongs to the tenant of its parent, so it needs the columns "
+                                                    + key.columns(),
+                                            "list them in its 'columns'"));
+        }
+        if (table.column(column).isPresent() || table.parent().isPresent()) {
+            return Optional.of(
+                    new Violation(
+                            table.table(),
+                            "it is marked as shared, but has "
+                                    + (table.parent().isPresent()
+                                            ? "a parent"
+                                            : "the tenant column " + column),
+                            "remove the mark"));
+        }
+        return table.links().stream()
+                .map(TableMap.ForeignKey::target)
+                .filter(this::isFiltered)
+                .findFirst()
+                .map(target ->
+                        new Violation(
+                                table.table(),
+                                "it is marked as shared, but its rows refer to those of single tenants in "
+                                        + target,
+                                "remove the mark"));
+    }
+
+    /**
+     * Says whose rows a child table has, and which shared tables look as if their rows belonged to
+     * tenants.
+     */
+    private List<String> notes() {
+        var notes = new ArrayList<String>();
+        for (TableMap table : tables.values()) {
+            table.parent()
+                    .ifPresent(key ->
+                            notes.add(
+                                    "A row of %s belongs to the tenant of its %s in %s"
+                                            .formatted(
+                                                    table.table(), key.columns(), key.target())));
+            if (table.shared().orElse(false)) {
+                owner(table.table())
+                        .ifPresent(reason ->
+                                notes.add(
+                                        "Every tenant gets all rows of %s, which is marked as shared, although %s"
+                                                .formatted(table.table(), reason)));
+            }
+        }
+        return notes;
+    }
+
     private boolean isFiltered(String table) {
-        return Optional.ofNullable(tables.get(table))
-                .flatMap(each -> each.column(column))
-                .isPresent();
+        var all = new MappedTables(List.copyOf(tables.values()));
+        return all.find(table).flatMap(each -> all.filter(each, tenant)).isPresent();
     }
 
     private String advice(TableMap table) {
@@ -96,6 +172,14 @@ public final class TenantRules {
             return "select the tenant of each row as " + column;
         }
 
+        List<TableMap.ForeignKey> parents = parents(table);
+        if (!parents.isEmpty()) {
+            return parents.stream()
+                    .map(JsonMapper.shared()::writeValueAsString)
+                    .collect(
+                            Collectors.joining(
+                                    " or ", "say whose tenant a row has, with \"parent\": ", ""));
+        }
         return owner(table.table())
                 .map(reason -> reason + ": " + OWNED)
                 .orElse(
@@ -132,14 +216,14 @@ public final class TenantRules {
 
     /** Those of the catalog, and those that only the mapping declares. */
     private List<TableMap.ForeignKey> links(TableMap table) {
-        return links.computeIfAbsent(
-                table.table(),
-                name -> {
-                    var all = new ArrayList<>(table.ends());
-                    table.references().forEach(each -> all.add(each.key()));
-                    database.describe(name, table.query())
-                            .ifPresent(found -> all.addAll(found.links()));
-                    return all;
-                });
+        return Stream.concat(
+                        table.links().stream(),
+                        described(table).stream().flatMap(each -> each.links().stream()))
+                .toList();
+    }
+
+    private Optional<Database.Table> described(TableMap table) {
+        return catalog.computeIfAbsent(
+                table.table(), name -> database.describe(name, table.query()));
     }
 }

@@ -76,7 +76,7 @@ final class PgOutput {
                         commit(message.getLong(2), message.getLong(10), message.getLong(18)));
             }
             case 'R' -> relation(message);
-            case 'I', 'U', 'D' -> change(message);
+            case 'I', 'U', 'D' -> change(message, kind == 'I');
             case 'T' -> {
                 described = null;
                 for (int i = 0; i < message.getInt(1); i++) {
@@ -135,7 +135,7 @@ final class PgOutput {
         return Objects.requireNonNull(relations.get(oid), "a change before its Relation message");
     }
 
-    private void change(ByteBuffer message) {
+    private void change(ByteBuffer message, boolean isInsert) {
         Relation relation = known(message.getInt());
         if (described != null
                 && described.oid() != relation.oid()
@@ -154,7 +154,8 @@ final class PgOutput {
                 before = Optional.of(tuple(message, relation, Map.of()));
             }
         }
-        changes.add(new ChangeLog.Change(relation.name(), relation.layout(), before, after));
+        changes.add(
+                new ChangeLog.Change(relation.name(), relation.layout(), before, after, isInsert));
         bytes += message.limit();
         if (bytes > ChangeLog.TRANSACTION_BYTES_MAX) {
             changes.forEach(

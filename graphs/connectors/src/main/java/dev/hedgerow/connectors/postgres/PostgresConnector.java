@@ -3,6 +3,8 @@ package dev.hedgerow.connectors.postgres;
 import dev.hedgerow.connectors.ChangeLog;
 import dev.hedgerow.connectors.Connector;
 import dev.hedgerow.connectors.Database;
+import dev.hedgerow.connectors.MappedTables;
+import dev.hedgerow.connectors.SourcePlan;
 import dev.hedgerow.connectors.TableMap;
 import dev.hedgerow.connectors.jdbc.Dialect;
 import dev.hedgerow.connectors.jdbc.JdbcDatabase;
@@ -19,7 +21,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * Maintains the publication and the replication slot, which have the same name unless the address
@@ -68,6 +69,17 @@ public final class PostgresConnector implements Connector.Followable {
     }
 
     @Override
+    public SourcePlan trace(List<TableMap> tables, Optional<Database.Tenant> tenant) {
+        var mapping = new MappedTables(tables);
+        if (mapping.queries().isEmpty()) {
+            return SourcePlan.of(tables);
+        }
+        try (SqlSession session = begin()) {
+            return new QueryReads(session, mapping, tenant).plan();
+        }
+    }
+
+    @Override
     public List<String> warnings() {
         try (SqlSession session = server.connect(CATALOG_TIMEOUT)) {
             return new ReplicationCatalog(session).warnings();
@@ -79,13 +91,9 @@ public final class PostgresConnector implements Connector.Followable {
      * everything after it.
      */
     @Override
-    public Snapshot snapshot(
-            String slot,
-            List<TableMap> tables,
-            Optional<Database.Tenant> tenant,
-            Runnable beforeNewSlot) {
+    public Snapshot snapshot(String slot, List<TableMap> tables, Optional<Database.Tenant> tenant) {
         record Exported(long position, String name) {}
-        List<String> relations = prepare(slot, tables, beforeNewSlot);
+        Set<String> names = new MappedTables(tables).watched();
         try (SqlSession exporter = server.replicate(_ -> {})) {
             ChangeLog.Identity identity = new ReplicationCatalog(exporter).identity();
             String temporary =
@@ -105,9 +113,13 @@ public final class PostgresConnector implements Connector.Followable {
                 session.execute("SET TRANSACTION SNAPSHOT '" + exported.name() + "'");
                 // the log has all rows, so a policy that hides some must be an error
                 session.execute("SET row_security = off");
-                new ReplicationCatalog(session).lockUnchanged(relations);
+                new ReplicationCatalog(session)
+                        .lockUnchanged(
+                                relations(session, names).stream()
+                                        .map(Dialect.Relation::sql)
+                                        .toList());
                 Publication publication = server.publication(slot);
-                List<String> names = tables.stream().map(TableMap::table).toList();
+
                 // the follower notices only DDL that is newer than the snapshot
                 if (!new Prerequisites(session, tenant, Optional.of(publication))
                         .obstacles(tables)
@@ -126,20 +138,20 @@ public final class PostgresConnector implements Connector.Followable {
         }
     }
 
+    private static List<Dialect.Relation> relations(SqlSession session, Set<String> names) {
+        return new PostgresDialect()
+                .tables(session).stream().filter(each -> names.contains(each.name())).toList();
+    }
+
     /**
-     * Returns the tables as SQL. The publication must be older than the snapshot, because the log
-     * is decoded with the catalog of its time.
+     * The publication must be older than the snapshot, because the log is decoded with the catalog
+     * of its time.
      */
-    private List<String> prepare(String slot, List<TableMap> tables, Runnable beforeNewSlot) {
+    @Override
+    public void prepare(String slot, List<TableMap> tables, Runnable beforeNewSlot) {
         try (SqlSession session = server.connect(CATALOG_TIMEOUT)) {
             var _ = session.query("SELECT pg_advisory_lock(hashtext(?))", _ -> true, slot);
             var catalog = new ReplicationCatalog(session);
-            Set<String> names = tables.stream().map(TableMap::table).collect(Collectors.toSet());
-            List<Dialect.Relation> relations =
-                    new PostgresDialect()
-                            .tables(session).stream()
-                                    .filter(each -> names.contains(each.name()))
-                                    .toList();
             Publication publication = server.publication(slot);
             boolean isLost = catalog.extent(slot).isEmpty();
             if (isLost) {
@@ -147,7 +159,7 @@ public final class PostgresConnector implements Connector.Followable {
                 dropSlot(session, slot);
             }
             if (publication.isOurs()) {
-                publication.add(session, relations);
+                publication.add(session, relations(session, new MappedTables(tables).watched()));
             }
             if (isLost) {
                 var _ =
@@ -156,7 +168,6 @@ public final class PostgresConnector implements Connector.Followable {
                                 _ -> true,
                                 slot);
             }
-            return relations.stream().map(Dialect.Relation::sql).toList();
         }
     }
 

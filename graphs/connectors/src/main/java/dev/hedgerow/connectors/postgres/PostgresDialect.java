@@ -92,8 +92,8 @@ final class PostgresDialect implements Dialect {
     }
 
     @Override
-    public void bind(PreparedStatement statement, String value) throws SQLException {
-        statement.setObject(1, value, Types.OTHER);
+    public void bind(PreparedStatement statement, int index, String value) throws SQLException {
+        statement.setObject(index, value, Types.OTHER);
     }
 
     static @Nullable Object parse(ValueType type, String text) {

@@ -1,6 +1,7 @@
 package dev.hedgerow.connectors.postgres;
 
 import dev.hedgerow.connectors.Database;
+import dev.hedgerow.connectors.MappedTables;
 import dev.hedgerow.connectors.TableMap;
 import dev.hedgerow.connectors.jdbc.SqlSession;
 import dev.hedgerow.kernel.Violation;
@@ -27,7 +28,7 @@ final class Prerequisites {
               ARRAY(SELECT attname::text FROM pg_attribute WHERE attrelid = c.oid AND attgenerated <> ''),
               ARRAY(SELECT attname::text FROM pg_attribute WHERE attrelid = c.oid AND attnotnull),
               pg_has_role(relowner, 'USAGE') AND has_database_privilege(current_database(), 'CREATE')
-            FROM roots c
+            FROM roots c WHERE relkind <> 'v'
             """
                     .formatted(ReplicationCatalog.PARTS);
 
@@ -56,7 +57,7 @@ final class Prerequisites {
         this.hasStoredColumns = publication.stream().allMatch(it -> it.hasStoredColumns(session));
     }
 
-    List<Violation> obstacles(List<TableMap> mapping) {
+    List<Violation> obstacles(List<TableMap> all) {
         if (session.query(
                         "SELECT WHERE current_setting('wal_level') = 'logical' AND NOT pg_is_in_recovery()",
                         _ -> true)
@@ -67,7 +68,8 @@ final class Prerequisites {
                             "it must be a primary with wal_level = logical",
                             "set that and restart it, or use the mode 'refresh'"));
         }
-        List<String> names = mapping.stream().map(TableMap::table).toList();
+        var mapping = new MappedTables(all);
+        Set<String> names = mapping.watched();
         Map<String, List<Table>> tables =
                 session
                         .query(
@@ -86,24 +88,22 @@ final class Prerequisites {
                 ReplicaIdentity.read(session, names).stream()
                         .collect(Collectors.groupingBy(ReplicaIdentity::table));
         var found = new ArrayList<Violation>();
-        for (TableMap map : mapping) {
-            List<String> problems =
-                    map.query().isPresent()
-                            ? List.of("a query cannot be followed through the replication log")
-                            : tables.getOrDefault(map.table(), List.of()).stream()
-                                    .flatMap(table ->
-                                            problems(
-                                                    map,
-                                                    table,
-                                                    identities.getOrDefault(map.table(), List.of()))
-                                                    .stream())
-                                    .toList();
-            problems.forEach(each -> found.add(new Violation(map.table(), each, OR_REFRESH)));
+        for (String name : names) {
+            Optional<TableMap> followed =
+                    mapping.tables().stream().filter(each -> each.table().equals(name)).findFirst();
+            List<ReplicaIdentity> parts = identities.getOrDefault(name, List.of());
+            for (Table table : tables.getOrDefault(name, List.of())) {
+                followed.map(map -> problems(map, table, parts))
+                        .orElseGet(() ->
+                                problems(table, parts, List.of()).stream()
+                                        .map(each -> "a query reads it, and " + each)
+                                        .toList())
+                        .forEach(each -> found.add(new Violation(name, each, OR_REFRESH)));
+            }
         }
         return found;
     }
 
-    /** The advice to publish a table comes last, when that does no harm. */
     private List<String> problems(TableMap map, Table table, List<ReplicaIdentity> identities) {
         if (!Set.copyOf(table.key()).equals(Set.copyOf(map.key()))) {
             return List.of(
@@ -112,11 +112,13 @@ final class Prerequisites {
         }
         var needed = new ArrayList<>(map.key());
         tenant.map(Database.Tenant::column)
-                .filter(each -> map.column(each).isPresent() && !needed.contains(each))
+                .flatMap(map::column)
+                .map(TableMap.Column::name)
+                .filter(each -> map.parent().isEmpty() && !needed.contains(each))
                 .ifPresent(needed::add);
         for (String column : table.generated()) {
             if (needed.contains(column)
-                    || map.column(column).flatMap(TableMap.Column::property).isPresent()) {
+                    || map.selected().stream().anyMatch(each -> each.name().equals(column))) {
                 return List.of(
                         "the replication log lacks the generated column %s%s"
                                 .formatted(
@@ -126,6 +128,12 @@ final class Prerequisites {
                                                 : ": remove it from the mapping"));
             }
         }
+        return problems(table, identities, needed);
+    }
+
+    /** The advice to publish a table comes last, when that does no harm. */
+    private List<String> problems(
+            Table table, List<ReplicaIdentity> identities, List<String> needed) {
         List<String> problems =
                 identities.stream().flatMap(each -> problem(table, each, needed).stream()).toList();
         return problems.isEmpty() ? unpublished(table).stream().toList() : problems;
@@ -149,7 +157,10 @@ final class Prerequisites {
                                                                 ? "tenant"
                                                                 : "key"))
                                 .filter(_ -> !identity.columns().containsAll(needed)))
-                .map(problem -> problem + ": " + advice(table, identity, needed));
+                .map(problem ->
+                        problem
+                                + ": "
+                                + advice(table, identity, needed.isEmpty() ? table.key() : needed));
     }
 
     /** How to put the columns into the identity so that no publication rejects updates. */
@@ -166,7 +177,7 @@ final class Prerequisites {
         boolean prefersIndex =
                 session.majorVersion() >= Publication.GENERATED_COLUMNS_VERSION
                         && table.required().containsAll(needed);
-        if (table.generated().isEmpty() && !prefersIndex) {
+        if (needed.isEmpty() || (table.generated().isEmpty() && !prefersIndex)) {
             return "run " + alter + "FULL";
         }
         return "%srun CREATE UNIQUE INDEX CONCURRENTLY %s ON %s (%s), and then %sUSING INDEX %s"

@@ -45,7 +45,7 @@ record ReplicaIdentity(
               AND coalesce(to_jsonb(m) ->> 'prattrs', to_jsonb(m) ->> 'prqual') IS NOT NULL),
           quote_ident(left(k.relname, 40) || '_replica_identity')
         FROM roots r JOIN parts ON root = r.oid JOIN pg_class k ON k.oid = id JOIN pg_namespace n ON n.oid = k.relnamespace
-        WHERE k.relkind <> 'p' AND (k.oid = r.oid OR k.relispartition) ORDER BY 1, 2
+        WHERE k.relkind NOT IN ('p', 'v') AND (k.oid = r.oid OR k.relispartition) ORDER BY 1, 2
         """
                 .formatted(
                         ReplicationCatalog.PARTS,

@@ -13,14 +13,15 @@ import tools.jackson.databind.json.JsonMapper;
 /** What the system catalogs say about the server and its slots. */
 record ReplicationCatalog(SqlSession session) {
     /**
-     * For {@code WITH RECURSIVE}: the tables that a {@link #json} parameter names, and each with
-     * its partitions and inheriting tables. {@code pg_partition_tree} would wait for their locks.
+     * For {@code WITH RECURSIVE}: the tables and views that a {@link #json} parameter names, and
+     * each with its partitions and inheriting tables. {@code pg_partition_tree} would wait for
+     * their locks.
      */
     static final String PARTS =
             """
             roots AS (
               SELECT c.*, nspname || '.' || relname AS name FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace
-              WHERE relkind IN ('r', 'p') AND nspname || '.' || relname IN (SELECT jsonb_array_elements_text(?::jsonb))),
+              WHERE relkind IN ('r', 'p', 'v') AND nspname || '.' || relname IN (SELECT jsonb_array_elements_text(?::jsonb))),
             parts(root, id, attached) AS (
               SELECT oid, oid, '' FROM roots
               UNION ALL SELECT root, inhrelid, i.xmin::text FROM parts JOIN pg_inherits i ON inhparent = id)

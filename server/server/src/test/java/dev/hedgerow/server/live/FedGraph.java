@@ -55,6 +55,8 @@ public final class FedGraph {
 
     public FedGraph add(Map<String, ?> upstream, String... flags) {
         ok(tryAdd(upstream, flags));
+        await(() -> List.of("fresh", "paused").contains(source().get("state").asString()), true);
+        assertThat(source().get("state").asString()).as("%s", source()).isNotEqualTo("paused");
         await("fresh");
         return this;
     }

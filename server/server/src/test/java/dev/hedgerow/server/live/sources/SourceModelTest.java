@@ -40,11 +40,13 @@ class SourceModelTest extends PostgresFixture {
             """
             CREATE TYPE mood AS ENUM ('m0'); CREATE DOMAIN known_mood AS mood;
             CREATE TABLE lands (id int PRIMARY KEY, n int);
-            CREATE TABLE people (id int PRIMARY KEY, org int, n int, mood known_mood DEFAULT enum_first(NULL::mood), secret text DEFAULT 'secret');
+            CREATE TABLE people (id int PRIMARY KEY, org int, n int, mood known_mood DEFAULT enum_first(NULL::mood), secret text DEFAULT 'secret', nick text DEFAULT 'nick');
             ALTER TABLE people REPLICA IDENTITY FULL;
             CREATE TABLE events (id int, org int, n int, PRIMARY KEY (id, org)) PARTITION BY RANGE (id);
             CREATE TABLE early PARTITION OF events FOR VALUES FROM (0) TO (4);
             CREATE TABLE late PARTITION OF events FOR VALUES FROM (4) TO (8);
+            CREATE TABLE posts (id int PRIMARY KEY, person int REFERENCES people ON DELETE CASCADE, n int, title text DEFAULT 'title');
+            CREATE TABLE tags (id int PRIMARY KEY, post int REFERENCES posts ON DELETE CASCADE, land int REFERENCES lands);
             CREATE TABLE noise (n int)
             """;
 
@@ -59,6 +61,12 @@ class SourceModelTest extends PostgresFixture {
                     "UPDATE events SET id = Y, org = T WHERE id = X AND org = 1 AND NOT EXISTS (SELECT FROM events WHERE id = Y AND org = T)",
                     "DELETE FROM events WHERE id = X AND org = T",
                     "INSERT INTO lands VALUES (X, U) ON CONFLICT (id) DO UPDATE SET n = U",
+                    "INSERT INTO posts SELECT Y, id, U FROM people ORDER BY (id + X) % 8 LIMIT 1 ON CONFLICT (id) DO UPDATE SET person = excluded.person, n = U",
+                    "INSERT INTO posts SELECT U + id * 100000, id, U FROM people",
+                    "DELETE FROM posts WHERE id % 8 = X",
+                    "INSERT INTO tags SELECT X, p.id, l.id FROM posts p, ONLY lands l ORDER BY (p.id + l.id + Y) % 8, 2, 3 LIMIT 1 ON CONFLICT (id) DO UPDATE SET post = excluded.post, land = excluded.land",
+                    "DELETE FROM tags WHERE id = X",
+                    "UPDATE people SET nick = 'nick_U' WHERE id <= X",
                     "INSERT INTO noise SELECT generate_series(1, X * 500)");
 
     private static final List<String> DDL =
@@ -74,7 +82,15 @@ class SourceModelTest extends PostgresFixture {
                     "ALTER TABLE people REPLICA IDENTITY DEFAULT; DELETE FROM people WHERE id = X",
                     "CREATE TABLE heirs () INHERITS (lands); INSERT INTO heirs VALUES (U, U)",
                     "ALTER TABLE lands RENAME TO former; UPDATE former SET n = U; ALTER TABLE former RENAME TO lands",
+                    "DO $$ BEGIN ALTER TABLE posts RENAME title TO headline; EXCEPTION WHEN undefined_column THEN ALTER TABLE posts RENAME headline TO title; END $$",
                     "TRUNCATE late");
+
+    /** The first depends only on its tenant, and the second on all. */
+    private static final String SCORES =
+            "SELECT p.id, org, sum(o.n) AS score FROM people p JOIN posts o ON person = p.id GROUP BY 1, 2";
+
+    private static final String RANKS =
+            "SELECT id, org, id AS person, rank() OVER (ORDER BY n, id) FROM people";
 
     /** The documented refusals of the DDL above, each with its correction. */
     private static final Map<String, String> CORRECTIONS =
@@ -87,6 +103,16 @@ class SourceModelTest extends PostgresFixture {
             Map.of(
                     "MATCH (p:Person) RETURN p.id, p.org, p.n, p.mood ORDER BY p.id",
                     "SELECT id, org, n, mood FROM people WHERE org = %d ORDER BY id",
+                    "MATCH (p:Person) RETURN p.id, p.label, coalesce(p.score, 0) ORDER BY p.id",
+                    "SELECT id, upper(nick) || id, coalesce(score, 0) FROM people LEFT JOIN ("
+                            + SCORES
+                            + ") s USING (id, org) WHERE org = %d ORDER BY id",
+                    "MATCH (r:Rank)-[:Of]->(p) RETURN p.id, r.rank ORDER BY p.id",
+                    "SELECT id, rank FROM (" + RANKS + ") r WHERE org = %d ORDER BY id",
+                    "MATCH (p:Post) RETURN p.id, p.person, p.n, p.title ORDER BY p.id",
+                    "SELECT o.* FROM posts o JOIN people p ON person = p.id WHERE org = %d ORDER BY o.id",
+                    "MATCH (p)-[t:Tag]->(l) RETURN t.id, p.id, l.id ORDER BY t.id",
+                    "SELECT t.* FROM tags t JOIN posts o ON post = o.id JOIN people p ON person = p.id WHERE org = %d ORDER BY t.id",
                     "MATCH (e:Event) RETURN e.id, e.org, e.n ORDER BY e.id",
                     "SELECT * FROM events WHERE org = %d ORDER BY id",
                     "MATCH (l:Land) RETURN l.id, l.n ORDER BY l.id",
@@ -119,11 +145,9 @@ class SourceModelTest extends PostgresFixture {
     @Test
     void freshGraphEqualsTheRowsOfItsTenant() throws IOException {
         sql(SCHEMA);
-        Map<String, Object> events = table("events", "Event");
-        events.put("key", List.of("id", "org"));
-        Map<String, Object> lands = table("lands", "Land");
-        lands.put("shared", true);
-        var mapping = List.of(table("people", "Person", "id", "org", "n", "mood"), events, lands);
+        sql(
+                "INSERT INTO lands VALUES (0, 0); INSERT INTO people (id, org, n) VALUES (1, 1, 1), (2, 2, 2)");
+        List<Map<String, Object>> mapping = mapping();
         for (int tenant : TENANTS) {
             follow("t" + tenant, Map.of("mapping", mapping, "where", where("org", tenant)))
                     .editSchema("node Land", "node Note {}\nedge About: Note -> Person\nnode Land");
@@ -142,6 +166,47 @@ class SourceModelTest extends PostgresFixture {
             settle();
         }
         TENANTS.forEach(this::checkEveryCommit);
+    }
+
+    private static List<Map<String, Object>> mapping() {
+        Map<String, Object> people = table("people", "Person", "id", "org", "n", "mood");
+        people.put(
+                "computed",
+                List.of(
+                        Map.of(
+                                "property",
+                                "label",
+                                "type",
+                                "String",
+                                "expression",
+                                "toUpper(nick) + id")));
+        Map<String, Object> events = table("events", "Event");
+        events.put("key", List.of("id", "org"));
+        Map<String, Object> lands = table("lands", "Land");
+        lands.put("shared", true);
+        Map<String, Object> posts = table("posts", "Post");
+        posts.put("renamedColumns", Map.of("title", "headline"));
+        Map<String, Object> tags = table("tags", "Tag");
+        tags.put(
+                "ends",
+                List.of(
+                        Map.of("columns", List.of("post"), "target", "public.posts"),
+                        Map.of("columns", List.of("land"), "target", "public.lands")));
+        Map<String, Object> scores = table("scores", "Person");
+        scores.put("query", SCORES);
+        Map<String, Object> ranks = table("ranks", "Rank");
+        ranks.put("query", RANKS);
+        ranks.put(
+                "references",
+                List.of(
+                        Map.of(
+                                "edge",
+                                "Of",
+                                "columns",
+                                List.of("person"),
+                                "target",
+                                "public.people")));
+        return List.of(people, events, lands, posts, tags, scores, ranks);
     }
 
     private void run(List<String> statements) {
@@ -236,7 +301,10 @@ class SourceModelTest extends PostgresFixture {
     private void answer(FedGraph graph, JsonNode failure, String context) {
         trace.add("paused: " + failure);
         switch (failure.get("code").asString()) {
-            case "migration_required" -> graph.act("migrate");
+            case "migration_required" -> {
+                assertThat(failure.toString()).as(context).doesNotContain("posts");
+                graph.act("migrate");
+            }
             case "confirmation_required" -> graph.act("confirm");
             default -> {
                 String detail = failure.get("detail").asString();
@@ -255,13 +323,13 @@ class SourceModelTest extends PostgresFixture {
     private void checkEveryCommit(int tenant) {
         FedGraph graph = graph(tenant);
         List<JsonNode> commits =
-                Stream.of("snapshot", "follow")
+                Stream.of("snapshot", "follow", "refresh")
                         .flatMap(each -> graph.commits(each).stream())
                         .toList();
         assertThat(commits).hasSizeGreaterThan(2);
         for (JsonNode commit : commits) {
             String leaks =
-                    "MATCH (n) WHERE n.org <> %d OR (n:Person AND n.org IS NULL) OR any(key IN keys(n) WHERE key STARTS WITH 'secret') RETURN n"
+                    "MATCH (n) WHERE n.org <> %d OR (n:Person AND n.org IS NULL) OR any(key IN keys(n) WHERE key STARTS WITH 'secret' OR key = 'nick') OR (n:Post AND NOT EXISTS { (:Person {id: n.person}) }) RETURN n"
                             .formatted(tenant);
             assertThat(
                             graph.post(

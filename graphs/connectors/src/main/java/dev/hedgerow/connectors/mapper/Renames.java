@@ -1,0 +1,69 @@
+package dev.hedgerow.connectors.mapper;
+
+import dev.hedgerow.connectors.Database;
+import dev.hedgerow.connectors.TableMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/**
+ * Gives a mapping the names that the database has now, where it declares two. Types and properties
+ * keep theirs, so the graph does not notice.
+ */
+final class Renames {
+    private Renames() {}
+
+    static List<TableMap> ofTables(Database database, List<TableMap> mapping) {
+        List<String> existing = database.tables();
+        var names = new HashMap<String, String>();
+        for (TableMap table : mapping) {
+            table.renamedTo()
+                    .filter(name ->
+                            table.query().isEmpty()
+                                    && !existing.contains(table.table())
+                                    && existing.contains(name))
+                    .ifPresent(name -> names.put(table.table(), name));
+        }
+        return mapping.stream()
+                .map(each ->
+                        each.renamed(
+                                UnaryOperator.identity(), name -> names.getOrDefault(name, name)))
+                .map(each ->
+                        each.nextQuery().isPresent()
+                                        && each.query()
+                                                .filter(text -> !database.accepts(text))
+                                                .isPresent()
+                                ? each.withNextQuery()
+                                : each)
+                .toList();
+    }
+
+    static TableMap ofColumns(TableMap table, Database.Table found) {
+        List<String> existing = found.columns().stream().map(TableMap.Column::name).toList();
+        // while the database had both names, the unused one was listed as left out
+        List<TableMap.Column> used =
+                table.columns().stream()
+                        .filter(each ->
+                                each.property().isPresent()
+                                        || each.type().isPresent()
+                                        || table.otherName(each.name())
+                                                .flatMap(name -> twin(table, name))
+                                                .isEmpty())
+                        .toList();
+        return table.withColumns(used)
+                .renamed(
+                        name ->
+                                existing.contains(name)
+                                        ? name
+                                        : table.otherName(name)
+                                                .filter(existing::contains)
+                                                .orElse(name),
+                        UnaryOperator.identity());
+    }
+
+    private static Optional<TableMap.Column> twin(TableMap table, String name) {
+        return table.column(name)
+                .filter(each -> each.name().equals(name) && each.type().isPresent());
+    }
+}
