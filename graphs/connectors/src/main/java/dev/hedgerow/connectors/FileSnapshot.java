@@ -84,6 +84,8 @@ public final class FileSnapshot implements AutoCloseable {
             Proposal found = convert(copy(location, progress), previous);
             claim.measure();
             return found;
+        } catch (HedgerowException e) {
+            throw FileLeniency.reworded(e);
         } catch (IOException e) {
             throw HedgerowException.ofFile(
                     e,
@@ -92,14 +94,14 @@ public final class FileSnapshot implements AutoCloseable {
         }
     }
 
-    private static List<Location.File> visible(Location location) {
-        return location.list().stream()
-                .filter(each -> !HIDDEN.matcher(each.name()).matches())
-                .toList();
+    private static List<Location.File> visible(List<Location.File> all) {
+        return all.stream().filter(each -> !HIDDEN.matcher(each.name()).matches()).toList();
     }
 
     private List<InputFile> copy(Location location, LongConsumer progress) throws IOException {
-        List<Location.File> listing = visible(location);
+        List<Location.File> all = location.list();
+        FileLeniency leniency = FileLeniency.read(location, all);
+        List<Location.File> listing = visible(all);
         if (listing.size() > FILES_MAX
                 || listing.stream().mapToLong(Location.File::bytes).sum() > BYTES_MAX) {
             throw HedgerowException.of(
@@ -128,15 +130,13 @@ public final class FileSnapshot implements AutoCloseable {
                     OutputStream target = DiskClaim.create(copy)) {
                 bytes.transferTo(target);
             }
-            inputs.add(
-                    InputFile.parse(
-                            copy.toString(), List.of(), (_, bytes, _) -> progress.accept(bytes)));
+            inputs.add(leniency.input(copy, (_, bytes, _) -> progress.accept(bytes)));
         }
         if (inputs.isEmpty()) {
             throw HedgerowException.of(
                     Failure.NOT_FOUND, "%s has no CSV, JSON or Parquet file".formatted(location));
         }
-        if (!listing.equals(visible(location))) {
+        if (!listing.equals(visible(location.list()))) {
             throw HedgerowException.of(
                     Failure.TRANSACTION_CONFLICT,
                     "The files of %s changed while they were read; try again".formatted(location));
@@ -163,8 +163,13 @@ public final class FileSnapshot implements AutoCloseable {
             RowProblem first = losses.getFirst();
             throw HedgerowException.of(
                     Failure.ROWS_INVALID,
-                    "%s, such as %s: correct the file. A file in a subdirectory is identified here by a number, assigned in file name order"
-                            .formatted(described(first), first.examples()));
+                    "%s, such as %s: correct the file%s. A file in a subdirectory is identified here by a number, assigned in file name order"
+                            .formatted(
+                                    described(first),
+                                    first.examples(),
+                                    found.losses().isEmpty()
+                                            ? ", or " + FileLeniency.remedy(first)
+                                            : ""));
         }
         found.problems().forEach(each -> notes.add(described(each)));
         return found;

@@ -1,0 +1,127 @@
+package dev.hedgerow.connectors;
+
+import dev.hedgerow.egress.Location;
+import dev.hedgerow.files.JsonTree;
+import dev.hedgerow.imports.InputFile;
+import dev.hedgerow.imports.RowProblem;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Violation;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The options of {@code hedgerow import} that accept a loss, from a file beside those of a source.
+ *
+ * @param nulls words that mean null
+ */
+record FileLeniency(boolean skipBadRows, boolean padShortRows, List<String> nulls) {
+    private static final String FILE = "_import.json";
+    private static final int BYTES_MAX = 64 << 10;
+    private static final String SKIP = "skipBadRows";
+    private static final String PAD = "padShortRows";
+    private static final String NULLS = "nulls";
+
+    /** Accepts nothing without that file. Fails with INVALID_REQUEST for an invalid one. */
+    static FileLeniency read(Location location, List<Location.File> listing) {
+        // A bucket can answer the read of a missing file with FORBIDDEN.
+        String text =
+                listing.stream().anyMatch(each -> each.name().equals(FILE))
+                        ? location.find(FILE, BYTES_MAX)
+                                .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
+                                .orElse("{}")
+                        : "{}";
+        if (!(JsonTree.parse(text).map(JsonTree::root).orElse("") instanceof Map<?, ?> fields)) {
+            throw invalid("no JSON object");
+        }
+        fields.forEach((name, value) -> {
+            boolean isValid =
+                    switch (String.valueOf(name)) {
+                        case SKIP, PAD -> value instanceof Boolean;
+                        case NULLS ->
+                                value instanceof List<?> words
+                                        && words.stream().allMatch(String.class::isInstance);
+                        default -> false;
+                    };
+            if (!isValid) {
+                throw invalid("an invalid field '%.40s'".formatted(name));
+            }
+        });
+        return new FileLeniency(
+                fields.get(SKIP) instanceof Boolean skips && skips,
+                fields.get(PAD) instanceof Boolean pads && pads,
+                fields.get(NULLS) instanceof List<?> words
+                        ? words.stream().map(String::valueOf).toList()
+                        : List.of());
+    }
+
+    private static HedgerowException invalid(String found) {
+        return HedgerowException.of(
+                Failure.INVALID_REQUEST,
+                "%s must be an object with the optional booleans '%s' and '%s' and the list of strings '%s', got %s: correct it"
+                        .formatted(FILE, SKIP, PAD, NULLS, found));
+    }
+
+    InputFile input(Path file, InputFile.Progress progress) {
+        return InputFile.parse(file.toString(), nulls, progress)
+                .withShared(
+                        new InputFile.Dialect(
+                                Optional.empty(),
+                                Optional.empty(),
+                                Optional.empty(),
+                                List.of(),
+                                Optional.empty(),
+                                skipBadRows,
+                                padShortRows));
+    }
+
+    /** How to accept one of {@link dev.hedgerow.imports.Proposal#unaccepted}. */
+    static String remedy(RowProblem problem) {
+        return switch (problem.kind()) {
+            case SHORT_ROW -> remedy("read the missing fields as null", PAD, "true");
+            case NOT_FINITE ->
+                    remedy(
+                            "read them as null",
+                            NULLS,
+                            problem.examples().stream()
+                                    .map(word -> '"' + word + '"')
+                                    .toList()
+                                    .toString());
+            default -> skipping();
+        };
+    }
+
+    /** Replaces the options of {@code hedgerow import} in the error for unreadable rows. */
+    static HedgerowException reworded(HedgerowException failure) {
+        List<Violation> all =
+                failure.violations().stream()
+                        .map(each ->
+                                each.reworded(
+                                        each.problem(),
+                                        each.fix()
+                                                .replace(
+                                                        "skip such rows (--skip-bad-rows)",
+                                                        skipping())
+                                                .replaceFirst(
+                                                        "(, or )?name its encoding \\(.*\\)", "")))
+                        .toList();
+        return all.equals(failure.violations())
+                ? failure
+                : HedgerowException.refused(
+                        failure.failure(),
+                        "Cannot read the files of the source: " + all.getFirst(),
+                        all);
+    }
+
+    private static String skipping() {
+        return remedy("leave such rows out", SKIP, "true");
+    }
+
+    private static String remedy(String effect, String field, String value) {
+        return "%s with {\"%s\": %s} in a file %s at the source's address"
+                .formatted(effect, field, value, FILE);
+    }
+}
