@@ -248,10 +248,8 @@ final class Puller {
             } else {
                 catchUp(pull, remote, from);
             }
-            if (remote instanceof ServerRemote origin
-                    && !pull.checkpoint().commit().equals(from.commit())) {
-                notes.addAll(new FinishedBranches(core.store()).find(graph, origin));
-            }
+            boolean hasMoved = !pull.checkpoint().commit().equals(from.commit());
+            notes.addAll(new FinishedBranches(core.store()).find(graph, remote, hasMoved));
             core.store()
                     .transact(tx -> {
                         Checkpoint now = checkpoint(tx, graph);

@@ -8,7 +8,6 @@ import dev.hedgerow.core.route.Progress;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.Graph;
-import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
@@ -16,11 +15,9 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.sources.clone.PushedBranch.Attempt;
 import dev.hedgerow.sources.clone.PushedBranch.Round;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
@@ -72,16 +69,9 @@ final class Push {
         Map<String, PushedBranch> others = core.store().transact(tx -> PushedBranch.all(tx, graph));
         others.values().removeIf(each -> !each.graphId().equals(graphId));
         Optional<PushedBranch> own = Optional.ofNullable(others.remove(local.created().toString()));
-        var sources = new TreeSet<>(List.of(local.created()));
-        graph.thirdBranches(MergeRequest.of(local.name(), Branch.MAIN, local.actor()), _ -> false)
-                .forEach(each -> sources.add(each.branch().created()));
-        List<CommitTimestamp> merged =
-                commitsAfter(CommitTimestamp.ZERO).stream()
-                        .flatMap(each -> each.mergeParent().stream())
-                        .toList();
+        Ancestry ancestry = Ancestry.of(graph, local.name());
         for (PushedBranch other : others.values()) {
-            if (!Collections.disjoint(other.sources(), sources)
-                    || other.last().map(Round::commit).filter(merged::contains).isPresent()) {
+            if (ancestry.hasCommitsOf(other)) {
                 throw cannot(
                         "it has commits that were already pushed with the branch '%s'. %s"
                                 .formatted(other.branch(), continuation(local.created())));
@@ -93,7 +83,7 @@ final class Push {
         }
         return new PushedBranch(
                 local.name(),
-                sources,
+                ancestry.sources(),
                 graphId,
                 name,
                 own.flatMap(PushedBranch::last),

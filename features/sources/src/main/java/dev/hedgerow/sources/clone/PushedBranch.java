@@ -52,7 +52,8 @@ record PushedBranch(
      * A push that has reached its review.
      *
      * @param copy the origin's commit with the rows of {@code commit}
-     * @param merged present once a pull has found the review merged
+     * @param merged true once a pull has found the review merged; false while main has commits from
+     *     a pull that could not read it
      */
     record Round(
             CommitTimestamp base,
@@ -60,8 +61,8 @@ record PushedBranch(
             CommitTimestamp copy,
             String review,
             Optional<Boolean> merged) {
-        Round asMerged() {
-            return new Round(base, commit, copy, review, Optional.of(true));
+        Round with(Optional<Boolean> isMerged) {
+            return new Round(base, commit, copy, review, isMerged);
         }
     }
 
@@ -72,6 +73,16 @@ record PushedBranch(
     static Map<String, PushedBranch> all(Reader reader, Graph graph) {
         return new LinkedHashMap<>(
                 RECORDS.find(reader, graph.id().value()).map(All::branches).orElse(Map.of()));
+    }
+
+    /** Stores it, also for a deleted branch, unless the record has changed since it was read. */
+    boolean replace(Transaction tx, Graph graph, String created, PushedBranch read) {
+        Map<String, PushedBranch> all = all(tx, graph);
+        boolean isReplaced = all.replace(created, read, this);
+        if (isReplaced) {
+            RECORDS.put(tx, graph.id().value(), new All(all));
+        }
+        return isReplaced;
     }
 
     PushedBranch store(Transaction tx, Graph graph, Branch local) {

@@ -177,6 +177,58 @@ final class PushTest {
         assertThat(merged.body()).contains("wrong_state", "Continue on a new branch");
     }
 
+    private static Answer mergeLocally(ClonePair pair, String from, String into) {
+        return local.post(pair.path("/merge"), Map.of("from", from, "into", into));
+    }
+
+    @Test
+    void commitsOfAFinishedBranchMeetTheirCopiesOnNoBranch() {
+        ClonePair pair = cloned(Kind.TYPED);
+        pair.branch("apart", "CREATE (:Note {text: 'other'})");
+        pair.branch("mia/a", "CREATE (:Note {text: 'mine'})");
+        ok(local.post(pair.path("/branches"), Map.of("name", "fork", "from", "mia/a")));
+        ok(merge(pair, ok(pair.push("mia/a", as("mia"))).text("review")));
+        var _ = pair.pulled();
+        pair.branch("fresh", "CREATE (:Note {text: 'later'})");
+
+        assertThat(
+                        List.of(
+                                mergeLocally(pair, "main", "fork"),
+                                mergeLocally(pair, "fresh", "fork"),
+                                mergeLocally(pair, "fork", "fresh")))
+                .allSatisfy(each -> assertThat(each.body()).contains("Continue on a new branch"));
+        ok(pair.query("mia/a", "CREATE (:Note {text: 'more'})"));
+        ok(mergeLocally(pair, "mia/a", "fork"));
+        ok(local.delete(pair.path("/branches/mia%2Fa")));
+        assertThat(mergeLocally(pair, "main", "fork").body()).contains("Continue on a new branch");
+        ok(mergeLocally(pair, "main", "apart"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void pushedBranchWaitsForItsReviewAfterAPullFromAPublication(boolean isMerged) {
+        ClonePair pair = cloned(Kind.TYPED);
+        var published = new ClonePair(origin, local, pair.name(), Kind.TYPED_PUBLISHED);
+        ok(published.pull(Map.of("address", pair.publication().toString())));
+        ok(pair.pull(Map.of("address", origin.url("/" + pair.name()).toString())));
+        pair.branch("mia/a", "CREATE (:Note {text: 'mine'})");
+        String review = ok(pair.push("mia/a", as("mia"))).text("review");
+        if (isMerged) {
+            ok(merge(pair, review));
+        }
+        pair.write("CREATE (:Note {text: 'theirs'})");
+        ok(published.pull(Map.of("address", pair.publication().toString())));
+
+        assertThat(mergeLocally(pair, "main", "mia/a").body())
+                .contains("wrong_state", "pull --from");
+
+        ok(pair.pull(Map.of("address", origin.url("/" + pair.name()).toString())));
+        assertThat(mergeLocally(pair, "main", "mia/a").body().contains("wrong_state"))
+                .isEqualTo(isMerged);
+        assertThat(pair.rows("mia/a", "MATCH (n:Note {text: 'mine'}) RETURN count(n)"))
+                .isEqualTo("[[1]]");
+    }
+
     @ParameterizedTest
     @EnumSource(names = {"TYPED", "OPEN"})
     void pushSaysWhichValuesWereComputed(Kind kind) {
