@@ -260,7 +260,8 @@ final class Batches implements PreparedQuery.Transactions {
                         whole.merged(),
                         whole.id(),
                         whole.owner(),
-                        whole.dbms());
+                        whole.dbms(),
+                        whole.isStored());
         return new Call(
                 call.graph(),
                 call.at(),

@@ -240,6 +240,9 @@ final class QueryExecutor {
                                         call.deadline(),
                                         call.account()));
         query.requireDatabase(call.request().dbms());
+        if (call.request().isStored() && !version.schema().isOpen()) {
+            reject(query, version, call.request(), Notification.Kind.IMPOSSIBLE, "stored query");
+        }
         call.log().planned(query);
         return query;
     }
@@ -387,13 +390,24 @@ final class QueryExecutor {
     void requirePossible(Graph graph, GraphVersion version, QueryRequest request) {
         var at = new ViewAddress.AtCommit(version.commit());
         PreparedQuery query = admitted(call(graph, at, request), call -> prepare(call, version));
+        reject(query, version, request, Notification.Kind.IMPOSSIBLE, "check");
+        reject(query, version, request, Notification.Kind.IMPOSSIBLE_VALUE, "check");
+    }
+
+    /** Turns a kind of warning into an error. */
+    private static void reject(
+            PreparedQuery query,
+            GraphVersion version,
+            QueryRequest request,
+            Notification.Kind kind,
+            String noun) {
         for (Notification each :
                 query.warnings(version.data().vocabulary(), request.parameters())) {
-            if (each.kind() == Notification.Kind.IMPOSSIBLE) {
+            if (each.kind() == kind) {
                 throw HedgerowException.of(
                         Failure.CYPHER_INVALID,
-                        "%d:%d: %s Correct the check, because this part ignores the data."
-                                .formatted(each.line(), each.column(), each.message()));
+                        "%d:%d: %s Correct the %s, because this part ignores the data."
+                                .formatted(each.line(), each.column(), each.message(), noun));
             }
         }
     }

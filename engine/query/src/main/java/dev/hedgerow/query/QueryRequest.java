@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param id names the query for {@link RunningQueries#cancel}; generated if empty
  * @param owner the token whose share of memory and CPU it uses; empty for the server itself
  * @param dbms what the query can see and change beyond the rows of its graph
+ * @param isStored whether its text can be older than the schema. A part that a typed schema makes
+ *     impossible is then an error, because the caller may never see the warning.
  */
 public record QueryRequest(
         String text,
@@ -29,7 +31,8 @@ public record QueryRequest(
         Optional<Merged> merged,
         Optional<String> id,
         String owner,
-        Dbms dbms) {
+        Dbms dbms,
+        boolean isStored) {
     // This constructor is not compact, because javac would drop the nullness of the parameters.
     public QueryRequest(
             String text,
@@ -40,7 +43,8 @@ public record QueryRequest(
             Optional<Merged> merged,
             Optional<String> id,
             String owner,
-            Dbms dbms) {
+            Dbms dbms,
+            boolean isStored) {
         this.text = text;
         this.language = language;
         this.parameters = Collections.unmodifiableMap(new LinkedHashMap<>(parameters));
@@ -50,6 +54,7 @@ public record QueryRequest(
         this.id = id;
         this.owner = owner;
         this.dbms = dbms;
+        this.isStored = isStored;
     }
 
     /** A Cypher query without an id. */
@@ -67,22 +72,38 @@ public record QueryRequest(
                 Optional.empty(),
                 Optional.empty(),
                 "",
-                Dbms.NONE);
+                Dbms.NONE,
+                false);
     }
 
     public QueryRequest in(Cypher.Language other) {
         return new QueryRequest(
-                text, other, parameters, minCommit, limits, merged, id, owner, dbms);
+                text, other, parameters, minCommit, limits, merged, id, owner, dbms, isStored);
+    }
+
+    /** Returns this request as that of a stored query. */
+    public QueryRequest stored() {
+        return new QueryRequest(
+                text, language, parameters, minCommit, limits, merged, id, owner, dbms, true);
     }
 
     public QueryRequest withMinCommit(CommitTimestamp commit) {
         return new QueryRequest(
-                text, language, parameters, Optional.of(commit), limits, merged, id, owner, dbms);
+                text,
+                language,
+                parameters,
+                Optional.of(commit),
+                limits,
+                merged,
+                id,
+                owner,
+                dbms,
+                isStored);
     }
 
     public QueryRequest withId(Optional<String> name) {
         return new QueryRequest(
-                text, language, parameters, minCommit, limits, merged, name, owner, dbms);
+                text, language, parameters, minCommit, limits, merged, name, owner, dbms, isStored);
     }
 
     /**
@@ -101,19 +122,19 @@ public record QueryRequest(
 
     public QueryRequest afterMerge(Optional<Merged> merge) {
         return new QueryRequest(
-                text, language, parameters, minCommit, limits, merge, id, owner, dbms);
+                text, language, parameters, minCommit, limits, merge, id, owner, dbms, isStored);
     }
 
     /** Returns this request with the token whose share of memory and CPU it uses. */
     public QueryRequest chargedTo(String token) {
         return new QueryRequest(
-                text, language, parameters, minCommit, limits, merged, id, token, dbms);
+                text, language, parameters, minCommit, limits, merged, id, token, dbms, isStored);
     }
 
     /** Returns this request with the caller's view of the DBMS. */
     public QueryRequest from(Dbms caller) {
         return new QueryRequest(
-                text, language, parameters, minCommit, limits, merged, id, owner, caller);
+                text, language, parameters, minCommit, limits, merged, id, owner, caller, isStored);
     }
 
     /**

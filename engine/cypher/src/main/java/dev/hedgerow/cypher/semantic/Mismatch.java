@@ -65,7 +65,23 @@ record Mismatch(Side left, String operator, Side right, Position position) {
     Optional<Notification> warning(Map<String, ? extends @Nullable Object> parameters) {
         List<Shape.Type> own = left.shape().types(parameters);
         List<Shape.Type> others = right.shape().types(parameters);
-        return problem(own, others).map(each -> SchemaCheck.warning("comparison", each, position));
+        return problem(own, others)
+                .map(each -> SchemaCheck.warning("comparison", each, position))
+                .map(each ->
+                        needsParameters() && sharesType(own, others)
+                                ? new Notification(
+                                        Notification.Kind.IMPOSSIBLE_VALUE,
+                                        each.message(),
+                                        each.line(),
+                                        each.column())
+                                : each);
+    }
+
+    /** Whether an equality fails only for the value. */
+    private boolean sharesType(List<Shape.Type> own, List<Shape.Type> others) {
+        return EQUALITIES.contains(operator)
+                && own.stream()
+                        .anyMatch(one -> others.stream().anyMatch(other -> isSame(one, other)));
     }
 
     private Optional<String> problem(List<Shape.Type> own, List<Shape.Type> others) {

@@ -267,7 +267,9 @@ public final class StoredQueryResource {
                         runner,
                         graph.id().value(),
                         Parameters.branch(run.at()),
-                        bound.withId(Parameters.queryId(run.id())),
+                        // The query of a file, which the caller has just sent, has no commit.
+                        (query.commit().equals(CommitTimestamp.ZERO) ? bound : bound.stored())
+                                .withId(Parameters.queryId(run.id())),
                         query.kind() != SavedQuery.Kind.MUTATION,
                         true,
                         true,

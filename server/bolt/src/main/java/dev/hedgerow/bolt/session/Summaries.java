@@ -70,7 +70,7 @@ final class Summaries {
                     case LABEL -> "UnknownLabelWarning";
                     case RELATIONSHIP_TYPE -> "UnknownRelationshipTypeWarning";
                     case PROPERTY -> "UnknownPropertyKeyWarning";
-                    case IMPOSSIBLE -> "ImpossibleBySchemaWarning";
+                    case IMPOSSIBLE, IMPOSSIBLE_VALUE -> "ImpossibleBySchemaWarning";
                     case HINT -> "HintNotFollowedWarning";
                 };
         boolean isHint = warning.kind() == Notification.Kind.HINT;
@@ -84,7 +84,7 @@ final class Summaries {
                 "title",
                 switch (warning.kind()) {
                     case HINT -> "The hint was ignored.";
-                    case IMPOSSIBLE -> "The schema makes this impossible.";
+                    case IMPOSSIBLE, IMPOSSIBLE_VALUE -> "The schema makes this impossible.";
                     case LABEL, RELATIONSHIP_TYPE, PROPERTY ->
                             "The name does not exist in the graph.";
                 },

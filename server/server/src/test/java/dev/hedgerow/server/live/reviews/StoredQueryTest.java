@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hedgerow.bolt.BoltLimits;
 import dev.hedgerow.http.HttpRoute;
+import dev.hedgerow.server.live.GraphTour;
 import dev.hedgerow.server.live.LiveServer;
 import dev.hedgerow.server.live.LiveServer.Answer;
 import dev.hedgerow.server.live.Requests;
@@ -483,6 +484,45 @@ class StoredQueryTest {
         assertThat(broken(LiveServer.TOWNS.replace("I64?", "String?")))
                 .contains("next: It uses Town.people, which changes from I64 to String");
         assertThat(broken(LiveServer.TOWNS.replace("I64?", "I32?"))).isEmpty();
+    }
+
+    @Test
+    void queryThatASchemaChangeHasMadeImpossibleFails() {
+        String schema = "node Part { k: I64 @key  code: %s  size: enum(small, large)? }";
+        graph += "-parts";
+        ok(
+                server.post(
+                        "/v1/graphs",
+                        Map.of("name", name + "-parts", "schema", schema.formatted("String"))));
+        ok(server.post(graph + "/query", Map.of("cypher", "CREATE (:Part {k: 1, code: '7'})")));
+        var types = Map.of("x", "String");
+        saved("coded", Map.of("cypher", "MATCH (p:Part {code: $x}) RETURN p.k", "types", types));
+        saved("sized", Map.of("cypher", "MATCH (p:Part {size: $x}) RETURN p.k", "types", types));
+        saved(
+                "prune",
+                Map.of(
+                        "cypher",
+                        "MATCH (p:Part) WHERE p.code <> '7' DELETE p",
+                        "kind",
+                        "mutation"));
+        var seven = Map.of("parameters", Map.of("x", "7"));
+        assertThat(rows(server.token(), "coded", seven)).isEqualTo("[[1]]");
+
+        GraphTour.done(
+                server,
+                server.post(graph + "/schema/apply", Map.of("schema", schema.formatted("I64"))));
+
+        Answer pruned = run(server.token(), "prune", Map.of());
+        assertThat(
+                        ok(server.post(graph + "/query", Map.of("cypher", "MATCH (p) RETURN p.k")))
+                                .get("rows"))
+                .hasToString("[[1]]");
+        assertThat(List.of(pruned, run(server.token(), "coded", seven)))
+                .allSatisfy(each ->
+                        assertThat(each.body())
+                                .contains("cypher_invalid", "Impossible comparison"));
+        // The caller's value is no fault of the query.
+        assertThat(rows(server.token(), "sized", seven)).isEqualTo("[]");
     }
 
     private List<String> broken(String schema) {
