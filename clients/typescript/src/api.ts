@@ -1748,6 +1748,8 @@ export interface MergePreview {
     truncated: boolean;
     /** The `after` of the next page of conflicts; absent on the last one */
     next?: string;
+    /** That the target has checks, which a dry run does not run */
+    warnings?: string[];
 }
 
 /** A request to merge the branch of a review. */
@@ -2734,6 +2736,8 @@ export interface RevertTo {
     dryRun?: boolean;
     /** Whether to delete or change back the checks that are newer than `at`. Otherwise the branch keeps the checks that it has */
     revertChecks?: boolean;
+    /** Why an administrator reverts although a check fails */
+    reason?: string;
 }
 
 /** A request to merge a branch, which waits for a reviewer. */

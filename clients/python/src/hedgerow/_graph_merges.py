@@ -28,6 +28,7 @@ class MergeMethods(GraphBase):
         revert_checks: bool = False,
         if_head: str | None = None,
         message: str | None = None,
+        reason: str | None = None,
         progress: bool | None = None,
         idempotency_key: str | None = None,
     ) -> Commit:
@@ -35,10 +36,11 @@ class MergeMethods(GraphBase):
 
         ``schema`` and ``queries`` of the result list the schema changes, checks and stored queries
         that it undoes, also with ``dry_run``. The branch keeps the checks that it has now, unless
-        ``revert_checks`` is set.
+        ``revert_checks`` is set. If a check fails on the result, this needs an administrator's
+        ``reason``.
         """
         body: dict[str, Any] = {"at": view(to), "on": at, "ifHead": if_head, "message": message}
-        body["revertChecks"] = revert_checks or None
+        body |= {"revertChecks": revert_checks or None, "reason": reason}
         if dry_run:
             return build(
                 Commit, self._post("revert-to", given(body | {"dryRun": True}), idempotency_key)

@@ -212,7 +212,8 @@ def merge_preview_str(self: models.MergePreview) -> str:
     rows = counts_text(self.counts)
     if self.recreated:
         rows += f", {count_text(self.recreated, 'row')} deleted and created again with equal values"
-    return plain(f"{self.from_} into {self.into}: {rows}, {conflicts}")
+    summary = f"{self.from_} into {self.into}: {rows}, {conflicts}"
+    return plain(". ".join([summary, *self.warnings]))
 
 
 def merge_preview_repr_html(self: models.MergePreview) -> str:

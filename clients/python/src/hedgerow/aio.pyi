@@ -492,12 +492,13 @@ class Graph:
         Pass a node or a relationship of a result, or the type and the key or caption of a node."""
     async def diff(self, before: View, after: View='main', *, limit: int=100) -> Diff:
         """The rows that differ between two views, with at most ``limit`` of them in detail."""
-    async def revert_to(self, to: View, *, at: str='main', dry_run: bool=False, revert_checks: bool=False, if_head: str | None=None, message: str | None=None, progress: bool | None=None, idempotency_key: str | None=None) -> Commit:
+    async def revert_to(self, to: View, *, at: str='main', dry_run: bool=False, revert_checks: bool=False, if_head: str | None=None, message: str | None=None, reason: str | None=None, progress: bool | None=None, idempotency_key: str | None=None) -> Commit:
         """Gives the branch ``at`` the rows that it had at a commit, tag or time, as one commit.
 
         ``schema`` and ``queries`` of the result list the schema changes, checks and stored queries
         that it undoes, also with ``dry_run``. The branch keeps the checks that it has now, unless
-        ``revert_checks`` is set."""
+        ``revert_checks`` is set. If a check fails on the result, this needs an administrator's
+        ``reason``."""
     @overload
     async def revert(self, commit: str, *, dry_run: Literal[False]=False, at: str='main', take: Literal['ours', 'theirs', 'sum'] | None=None, resolutions: Iterable[Resolution]=(), if_head: str | None=None, message: str | None=None, reason: str | None=None, progress: bool | None=None, idempotency_key: str | None=None) -> Commit:
         ...

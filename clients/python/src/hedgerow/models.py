@@ -360,6 +360,8 @@ class MergePreview:
     #: element id and equal values. They are merged too, but are neither in ``counts`` nor in
     #: ``changes``.
     recreated: int = 0
+    #: That the target has checks, which a dry run does not run
+    warnings: tuple[str, ...] = ()
 
     __repr__ = _methods.merge_preview_repr
     __str__ = _methods.merge_preview_str

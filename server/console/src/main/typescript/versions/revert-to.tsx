@@ -3,7 +3,7 @@ import { useState } from "react";
 import { useQuery } from "@tanstack/react-query";
 import { History } from "lucide-react";
 import type { Change, Commit, Counts } from "hedgerow-client/api";
-import { newKey } from "hedgerow-client/http";
+import { HedgerowError, newKey } from "hedgerow-client/http";
 import { client, graphPath, useBranch, useSchema } from "../base/data";
 import { plural, totals } from "../base/format";
 import { Button, Failure, Loaded } from "../base/parts";
@@ -40,7 +40,8 @@ function RevertTo({
     const [busy, setBusy] = useState(false);
     const path = `${graphPath(graph)}/revert-to`;
     const [revertChecks, setRevertChecks] = useState(false);
-    const body = { at: commit.commit, message, revertChecks };
+    const [reason, setReason] = useState<string>();
+    const body = { at: commit.commit, message, revertChecks, ...(reason ? { reason } : {}) };
     const preview = useQuery({
         queryKey: ["revert-to", graph, branch, commit.commit, revertChecks],
         queryFn: ({ signal }) =>
@@ -62,6 +63,9 @@ function RevertTo({
         } catch (failure) {
             setError(failure as Error);
             setBusy(false);
+            if (failure instanceof HedgerowError && failure.code === "check_failed") {
+                setReason(reason ?? "");
+            }
             await preview.refetch();
         }
     };
@@ -114,6 +118,18 @@ function RevertTo({
                                     onChange={(event) => setMessage(event.target.value)}
                                 />
                                 {error && <Failure error={error} />}
+                                {reason !== undefined && (
+                                    <>
+                                        <label htmlFor="revert-reason">Reason to revert although a check fails</label>
+                                        <input
+                                            id="revert-reason"
+                                            value={reason}
+                                            maxLength={1000}
+                                            placeholder="The commit records it"
+                                            onChange={(event) => setReason(event.target.value)}
+                                        />
+                                    </>
+                                )}
                                 <div className="row">
                                     <Button primary type="submit" disabled={busy || (!changed && !steps) || !known}>
                                         {known && isReviewed(known)

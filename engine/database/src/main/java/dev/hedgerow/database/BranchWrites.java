@@ -10,10 +10,12 @@ import dev.hedgerow.database.host.Program;
 import dev.hedgerow.files.Csv;
 import dev.hedgerow.files.CsvLayout;
 import dev.hedgerow.files.JsonLines;
+import dev.hedgerow.files.MigrationLine;
 import dev.hedgerow.files.Parquet;
 import dev.hedgerow.files.RowSource;
 import dev.hedgerow.files.Times;
 import dev.hedgerow.graph.Commit.Difference;
+import dev.hedgerow.graph.ExportedMigrations;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.IdempotencyKey;
 import dev.hedgerow.graph.LoadRequest;
@@ -22,6 +24,7 @@ import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.WriteRequest;
+import dev.hedgerow.kernel.AppliedMigration;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.SchemaStep.Category;
 import dev.hedgerow.schema.Schemas;
@@ -92,20 +95,29 @@ final class BranchWrites {
                 schema);
     }
 
-    WriteResult revertTo(String version, boolean revertsChecks) {
+    WriteResult revertTo(String version, boolean revertsChecks, String given) {
+        String reason = CheckResult.reason(Optional.of(given));
         var request =
                 new MergeRequest.RevertTo(
                         branch,
                         ViewAddress.parse(version),
                         Optional.empty(),
-                        message,
+                        CheckResult.withReason(message, reason),
                         actor,
                         Optional.empty());
         return VersionControlMapper.written(
-                graph.revertTo(
-                                TRUSTED,
+                engine.merges()
+                        .revertTo(
+                                program.origin(),
+                                program.account(),
+                                graph,
                                 request.revertingChecks(revertsChecks),
-                                _ -> program.requireOpen())
+                                CheckedMerges.Gate.ofProgram(request.asMerge(), reason),
+                                (condition, checked) ->
+                                        graph.revertTo(
+                                                TRUSTED.and(condition),
+                                                checked,
+                                                _ -> program.requireOpen()))
                         .orThrow(),
                 schema);
     }
@@ -145,7 +157,13 @@ final class BranchWrites {
                         VersionControlMapper.counts(preview.counts(), schema),
                         false);
             }
-            return VersionControlMapper.written(graph.load(TRUSTED, request).orThrow(), schema);
+            List<AppliedMigration> records = MigrationLine.ofOne(sources);
+            boolean adopts = ExportedMigrations.areAdopted(graph, branch, records);
+            var committed = graph.load(TRUSTED, request).orThrow();
+            if (adopts) {
+                graph.replaceMigrations(TRUSTED, branch, records, actor);
+            }
+            return VersionControlMapper.written(committed, schema);
         } finally {
             sources.forEach(RowSource::close);
         }

@@ -368,10 +368,17 @@ public final class Session {
      * unless the schema has only grown since. The branch keeps the checks that it has now.
      *
      * @throws DatabaseException COMMIT_NOT_FOUND; HISTORY_GONE; INVALID_REQUEST if the version is
-     *     not in the branch's history; ROWS_INVALID; LOCKED
+     *     not in the branch's history; ROWS_INVALID; CHECK_FAILED; LOCKED
      */
     public WriteResult revertTo(String version) {
-        return call(() -> writes().revertTo(version, false));
+        return revertTo(version, "");
+    }
+
+    /**
+     * Like {@link #revertTo(String)}, although a check fails. The commit's message gets the reason.
+     */
+    public WriteResult revertTo(String version, String reason) {
+        return call(() -> writes().revertTo(version, false, reason));
     }
 
     /**
@@ -379,7 +386,12 @@ public final class Session {
      * version.
      */
     public WriteResult revertWithChecksTo(String version) {
-        return call(() -> writes().revertTo(version, true));
+        return revertWithChecksTo(version, "");
+    }
+
+    /** Like {@link #revertWithChecksTo(String)}, although a check that the branch has now fails. */
+    public WriteResult revertWithChecksTo(String version, String reason) {
+        return call(() -> writes().revertTo(version, true, reason));
     }
 
     /**

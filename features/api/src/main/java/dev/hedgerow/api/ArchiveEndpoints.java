@@ -12,7 +12,8 @@ public interface ArchiveEndpoints {
     /**
      * Exports all nodes, then all relationships, as one JSON row a line. {@code load} accepts the
      * same format. The header {@code Hedgerow-Commit} has the commit. If the export fails, the last
-     * line is {@code {"problem": {…}}}.
+     * line is {@code {"problem": {…}}}. If the graph has had migrations, the first row has the type
+     * {@code _Migration}, and their records.
      *
      * <p>Parquet and CSV come as a ZIP archive with a directory for each type. Its last file is
      * {@code manifest.json}, or {@code problem.json} if the export fails.

@@ -232,6 +232,7 @@ public final class History {
      * @param violations the constraints that the merged rows violate. The merge is rejected.
      * @param truncated whether there are more changes or conflicts than the response lists
      * @param next the {@code after} of the next page of conflicts; absent on the last one
+     * @param warnings that the target has checks, which a dry run does not run
      */
     public record MergePreview(
             String graph,
@@ -247,7 +248,8 @@ public final class History {
             long inConflict,
             List<Violation> violations,
             boolean truncated,
-            Optional<String> next) {}
+            Optional<String> next,
+            Optional<List<String>> warnings) {}
 
     /**
      * The checks that would block a merge or its review.
@@ -520,6 +522,7 @@ public final class History {
      * @param dryRun whether to write nothing and list the first 1,000 changes
      * @param revertChecks whether to delete or change back the checks that are newer than {@code
      *     at}. Otherwise the branch keeps the checks that it has
+     * @param reason why an administrator reverts although a check fails
      */
     public record RevertTo(
             @Constraint(examples = "2026-01-31T12:00:00Z") String at,
@@ -527,7 +530,19 @@ public final class History {
             Optional<String> ifHead,
             @Constraint(max = 4096) Optional<String> message,
             Optional<Boolean> dryRun,
-            @Constraint(byDefault = "false") Optional<Boolean> revertChecks) {}
+            @Constraint(byDefault = "false") Optional<Boolean> revertChecks,
+            Optional<String> reason) {
+        /** A revert without a reason. */
+        public RevertTo(
+                String at,
+                Optional<String> on,
+                Optional<String> ifHead,
+                Optional<String> message,
+                Optional<Boolean> dryRun,
+                Optional<Boolean> revertChecks) {
+            this(at, on, ifHead, message, dryRun, revertChecks, Optional.empty());
+        }
+    }
 
     /**
      * A request for a dry run of a merge. {@code limit} and {@code after} select conflicts.

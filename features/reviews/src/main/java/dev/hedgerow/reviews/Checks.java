@@ -1,8 +1,8 @@
 package dev.hedgerow.reviews;
 
 import dev.hedgerow.core.Core;
+import dev.hedgerow.core.access.CheckOverride;
 import dev.hedgerow.core.access.Principal;
-import dev.hedgerow.core.access.Privilege;
 import dev.hedgerow.database.host.CheckResult;
 import dev.hedgerow.database.host.CheckRunner;
 import dev.hedgerow.database.host.CheckedMerges;
@@ -56,27 +56,9 @@ public final class Checks {
             String remedy,
             MergeRequest.Progress progress) {
         CheckedMerges.Gate gate =
-                failed -> {
-                    requirePassed(
-                            principal,
-                            graph,
-                            request.into(),
-                            failed,
-                            reason,
-                            CheckedMerges.subject(request),
-                            remedy);
-                    String names = String.join(", ", failed.failed());
-                    return tx ->
-                            core.authorizer()
-                                    .audit()
-                                    .record(
-                                            tx,
-                                            principal,
-                                            "override checks",
-                                            graph.entry().name(),
-                                            request.into(),
-                                            names);
-                };
+                new CheckOverride(
+                                core.authorizer(), principal, graph, request.into(), reason, remedy)
+                        .gate(CheckedMerges.subject(request));
         return core.engine()
                 .merges()
                 .merge(
@@ -104,15 +86,7 @@ public final class Checks {
             String reason,
             String subject,
             String remedy) {
-        result.require(reason, subject, remedy + ", which needs the right 'administer'");
-        if (!result.failed().isEmpty()) {
-            core.authorizer()
-                    .checkBranch(
-                            principal,
-                            Privilege.ADMINISTER,
-                            "proceed although a check fails",
-                            graph.entry(),
-                            branch);
-        }
+        new CheckOverride(core.authorizer(), principal, graph, branch, reason, remedy)
+                .require(result, subject);
     }
 }

@@ -186,7 +186,8 @@ final class MergeResource {
                 preview.isTruncated(),
                 conflicts.size() == limit && limit > 0
                         ? Optional.of(conflicts.getLast().id())
-                        : Optional.empty());
+                        : Optional.empty(),
+                CheckedMerges.dryRunWarning(open, into).map(List::of));
     }
 
     private MergePreview preview(

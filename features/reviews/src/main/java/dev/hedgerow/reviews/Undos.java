@@ -95,6 +95,7 @@ record Undos(Core core, ReviewResource reviews) {
                                 graph,
                                 revert.revertingChecks(true),
                                 before.toString(),
+                                "",
                                 _ -> {});
         String message =
                 "Restores the rows that the merge %s of %s changed. The schema %s."

@@ -1,6 +1,7 @@
 package dev.hedgerow.files;
 
 import dev.hedgerow.files.text.Input;
+import dev.hedgerow.kernel.AppliedMigration;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.Iterator;
@@ -48,6 +49,14 @@ public interface RowSource extends AutoCloseable {
      */
     default Optional<Part> nextPart() {
         return next().map(Part.class::cast);
+    }
+
+    /**
+     * The records of the migrations that the rows have passed, if the input is an export that
+     * begins with a {@link MigrationLine}. It can read that line.
+     */
+    default List<AppliedMigration> migrations() {
+        return List.of();
     }
 
     /** The number of bytes that were read so far, including the read-ahead buffer. */

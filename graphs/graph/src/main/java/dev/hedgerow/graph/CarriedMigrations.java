@@ -25,7 +25,8 @@ public final class CarriedMigrations {
     public CarriedMigrations(Graph graph, MergeRequest merge) {
         this.graph = graph;
 
-        if (merge.source() == MergeRequest.Source.REVERT) {
+        if (merge.source() == MergeRequest.Source.REVERT
+                || merge.source() == MergeRequest.Source.EARLIER_STATE) {
             return;
         }
         boolean isPick = merge.source() == MergeRequest.Source.CHERRY_PICK;

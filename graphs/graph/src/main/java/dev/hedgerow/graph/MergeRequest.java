@@ -70,13 +70,15 @@ public record MergeRequest(
         /** Merges the state before a commit, with that commit as the base. */
         REVERT,
         /** Merges a commit, with the state before it as the base. Later merges ignore this pick. */
-        CHERRY_PICK;
+        CHERRY_PICK,
+        /** The result of a {@link RevertTo}, with the target as the base. Only for previews. */
+        EARLIER_STATE;
 
         /** The action in messages, such as {@code cherry-pick}. */
         public String verb() {
             return switch (this) {
                 case BRANCH -> "merge";
-                case REVERT -> "revert";
+                case REVERT, EARLIER_STATE -> "revert";
                 case CHERRY_PICK -> "cherry-pick";
             };
         }
@@ -323,6 +325,16 @@ public record MergeRequest(
 
         public RevertTo revertingChecks(boolean reverts) {
             return new RevertTo(branch, at, ifHead, message, actor, idempotencyKey, part, reverts);
+        }
+
+        public RevertTo ifHead(Optional<CommitTimestamp> head) {
+            return new RevertTo(
+                    branch, at, head, message, actor, idempotencyKey, part, revertsChecks);
+        }
+
+        /** The request that previews a revert of all rows. */
+        public MergeRequest asMerge() {
+            return MergeRequest.of(at.toString(), branch, actor).source(Source.EARLIER_STATE);
         }
 
         /** A revert without conditions. */

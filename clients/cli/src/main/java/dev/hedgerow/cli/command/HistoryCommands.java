@@ -189,10 +189,6 @@ public final class HistoryCommands {
 
     private int revertTo(
             GraphAddress address, String to, boolean revertsChecks, PickOptions options) {
-        if (options.reason.isPresent()) {
-            throw UsageErrors.of(
-                    "Cannot combine --to with --reason: reverting to a state runs no checks");
-        }
         if (options.take.isPresent() || options.resolve != null) {
             throw UsageErrors.of(
                     "Cannot combine --to with --take or --resolve: reverting to a state causes no conflicts");
@@ -204,7 +200,8 @@ public final class HistoryCommands {
                         options.ifHead,
                         options.message,
                         Optional.of(options.preview),
-                        Optional.of(revertsChecks));
+                        Optional.of(revertsChecks),
+                        options.reason);
         WriteResult result;
         try (var bar = new ProgressBar(session.terminal(), session.environment().clock())) {
             result =
@@ -213,6 +210,7 @@ public final class HistoryCommands {
                             .revertTo(request, MergeCommands.shown(bar, "reverting"));
         }
 
+        session.warn(result.warnings());
         String summary =
                 "Reverted %s@%s to %s. New commit %s: %s"
                         .formatted(

@@ -148,6 +148,7 @@ public final class MergeCommands {
         if (preview.next().isPresent()) {
             session.print("  … and more conflicts");
         }
+        session.warn(preview.warnings());
     }
 
     private void changes(History.MergePreview preview) {

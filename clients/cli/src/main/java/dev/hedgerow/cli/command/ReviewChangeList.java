@@ -314,7 +314,8 @@ record ReviewChangeList(
                 effect.openConflicts(),
                 effect.violations(),
                 conflicts.next().isPresent(),
-                conflicts.next());
+                conflicts.next(),
+                Optional.empty());
     }
 
     /** What a reviewer can do about id collisions. */

@@ -9,6 +9,7 @@ import dev.hedgerow.cli.terminal.ProgressBar;
 import dev.hedgerow.cli.terminal.TextFormat;
 import dev.hedgerow.client.Export;
 import dev.hedgerow.exports.Manifest;
+import dev.hedgerow.files.MigrationLine;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.OutputStreamWriter;
@@ -27,6 +28,8 @@ import picocli.CommandLine.Parameters;
 @Command
 public final class ExportCommand {
     /** Exported rows between two checks whether the output can be written. */
+    private static final String MIGRATIONS = "{\"type\":\"%s\"".formatted(MigrationLine.TYPE);
+
     private static final int ROWS_PER_CHECK = 10_000;
 
     private final Session session;
@@ -117,7 +120,9 @@ public final class ExportCommand {
                 // the writer passes bytes, which the terminal does not escape
                 target.write(TextFormat.plain(row.orElseThrow()));
                 target.write('\n');
-                rows++;
+                if (rows > 0 || !row.orElseThrow().startsWith(MIGRATIONS)) {
+                    rows++;
+                }
                 if (rows % ROWS_PER_CHECK == 0) {
                     target.flush();
                     session.terminal().check();

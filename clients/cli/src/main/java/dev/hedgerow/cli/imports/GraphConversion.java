@@ -9,6 +9,7 @@ import dev.hedgerow.cli.terminal.ProgressBar;
 import dev.hedgerow.cli.terminal.TextFormat;
 import dev.hedgerow.client.Export;
 import dev.hedgerow.client.GraphClient;
+import dev.hedgerow.files.MigrationLine;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.LabelRule;
 import dev.hedgerow.schema.OpenRow;
@@ -51,6 +52,9 @@ public final class GraphConversion {
             new TreeMap<>(Comparator.comparing(List::toString));
     private final Set<List<String>> parallel = new HashSet<>();
     private final Map<UUID, End> ends = new HashMap<>();
+
+    /** The data of the export's {@link MigrationLine}, which the first pass finds. */
+    private final Map<String, Object> migrations = new HashMap<>();
 
     /** The type of a node and, from the second pass, its key. */
     private record End(String type, Object key) {}
@@ -163,6 +167,9 @@ public final class GraphConversion {
     }
 
     private void write(Schema typed, RowFile rows, ProgressBar bar) {
+        if (!migrations.isEmpty()) {
+            rows.node(MigrationLine.TYPE, migrations);
+        }
         var names = new HashMap<List<String>, String>();
         typed.edges()
                 .forEach(type ->
@@ -213,6 +220,8 @@ public final class GraphConversion {
                                     .toList());
                 } else if (row.path("type").asString("").equals(OpenRow.NODE)) {
                     nodeRows.accept(row(open.nodes().getFirst(), row));
+                } else if (row.path("type").asString("").equals(MigrationLine.TYPE)) {
+                    row.get("data").forEachEntry(migrations::put);
                 }
                 if (++count % STRIDE == 0) {
                     bar.show("reading", count, 0, TextFormat.count(count) + " rows");

@@ -7,7 +7,9 @@ import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.MergeOutcome;
 import dev.hedgerow.graph.MergeRequest;
+import dev.hedgerow.graph.MergeRequest.RevertTo;
 import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -21,8 +23,8 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
 /**
- * Merges, cherry-picks and reverts of one commit. Into main or a protected branch, they commit
- * exactly the result that the checks of that branch have seen, and start again if it has moved.
+ * Merges, cherry-picks and reverts. Into main or a protected branch, they commit exactly the result
+ * that the checks of that branch have seen, and start again if it has moved.
  *
  * <p>A branch without checks can get other commits meanwhile, unless they add a check, or the merge
  * brings a migration.
@@ -114,8 +116,7 @@ public final class CheckedMerges {
                         engine.mergeUnchecked(
                                 policy.and(condition), origin, account, graph, merge, progress);
         String into = request.into();
-        if (!into.equals(Branch.MAIN)
-                && graph.findBranch(into).filter(each -> each.rules().isProtected()).isEmpty()) {
+        if (!isGuarded(graph, into)) {
             return commit.apply(_ -> {}, request);
         }
         if (!hasChecks(graph, into) && new CarriedMigrations(graph, request).isEmpty()) {
@@ -135,6 +136,95 @@ public final class CheckedMerges {
                     }
                     return outcome.orElseThrow(() -> overtaken(request));
                 });
+    }
+
+    /**
+     * Reverts all rows of a branch to an earlier state.
+     *
+     * @param commit makes the revert, with a further condition for its transaction
+     * @throws HedgerowException as {@link #merge}
+     */
+    public WriteOutcome revertTo(
+            Origin origin,
+            String account,
+            Graph graph,
+            RevertTo revert,
+            Gate gate,
+            BiFunction<Consumer<Transaction>, RevertTo, WriteOutcome> commit) {
+        String into = revert.branch();
+        if (!isGuarded(graph, into)) {
+            return commit.apply(_ -> {}, revert);
+        }
+        if (!hasChecks(graph, into)) {
+            try {
+                return commit.apply(tx -> requireNoChecks(tx, graph, into), revert);
+            } catch (Unchecked _) {
+                // The branch has got its first check, which runs below.
+            }
+        }
+        return queues.withLock(
+                List.of(graph.id(), into),
+                () ->
+                        revert.idempotencyKey()
+                                .map(_ -> commit.apply(_ -> {}, revert.ifHead(NEVER.into())))
+                                .filter(WriteOutcome.Committed.class::isInstance)
+                                .orElseGet(() ->
+                                        checkedRevert(
+                                                origin, account, graph, revert, gate, commit)));
+    }
+
+    private WriteOutcome checkedRevert(
+            Origin origin,
+            String account,
+            Graph graph,
+            RevertTo revert,
+            Gate gate,
+            BiFunction<Consumer<Transaction>, RevertTo, WriteOutcome> commit) {
+        MergeRequest request = revert.asMerge();
+        CommitTimestamp state = graph.sourceCommit(request);
+        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+            var checked = engine.checks().check(origin, account, graph, request);
+            // An address such as main~1 names another state once the branch has moved.
+            if (!revert.ifHead().orElse(checked.into()).equals(checked.into())
+                    || !checked.from().equals(state)) {
+                return new WriteOutcome.Conflict(checked.into(), List.of());
+            }
+            WriteOutcome outcome =
+                    commit.apply(
+                            override(checked, gate), revert.ifHead(Optional.of(checked.into())));
+            if (!(outcome instanceof WriteOutcome.Conflict)) {
+                return outcome;
+            }
+        }
+        throw overtaken(request);
+    }
+
+    /** For the result of a dry run, if the merge itself would run checks. */
+    public static Optional<String> dryRunWarning(Graph graph, String into) {
+        return isGuarded(graph, into) && hasChecks(graph, into)
+                ? Optional.of(
+                        "The dry run has not run the checks of %s, which can still reject the result"
+                                .formatted(into))
+                : Optional.empty();
+    }
+
+    private static boolean isGuarded(Graph graph, String branch) {
+        return branch.equals(Branch.MAIN)
+                || graph.findBranch(branch).filter(each -> each.rules().isProtected()).isPresent();
+    }
+
+    /**
+     * Asks the gate if a check has failed, and returns what joins the transaction of the commit.
+     */
+    private static Consumer<Transaction> override(CheckRunner.Checked checked, Gate gate) {
+        if (checked.result().failed().isEmpty()) {
+            return _ -> {};
+        }
+        if (checked.isFinal()) {
+            // Otherwise only the commit asks the gate, so that conflicts come first.
+            var _ = gate.override(checked.result());
+        }
+        return tx -> gate.override(checked.result()).accept(tx);
     }
 
     private static boolean hasChecks(Graph graph, String branch) {
@@ -166,20 +256,14 @@ public final class CheckedMerges {
         if (!isPick && !wanted.from().orElse(checked.from()).equals(checked.from())) {
             return Optional.of(new MergeOutcome.HeadMoved(request.from(), checked.from()));
         }
-        boolean hasFailed = !checked.result().failed().isEmpty();
-        if (hasFailed && checked.isFinal()) {
-            // Otherwise the commit asks the gate, so that conflicts come first.
-            var _ = gate.override(checked.result());
-        }
+        Consumer<Transaction> override = override(checked, gate);
         Consumer<Transaction> condition =
                 tx -> {
                     // An address such as fix~1 can name another commit by now.
                     if (isPick && !graph.sourceCommit(request).equals(checked.from())) {
                         throw new Unchecked();
                     }
-                    if (hasFailed) {
-                        gate.override(checked.result()).accept(tx);
-                    }
+                    override.accept(tx);
                 };
         var heads =
                 new MergeRequest.Heads(

@@ -7,6 +7,7 @@ import dev.hedgerow.api.Excerpts;
 import dev.hedgerow.api.History;
 import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.core.access.Authorizer;
+import dev.hedgerow.core.access.CheckOverride;
 import dev.hedgerow.core.access.CommitGuard;
 import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.access.Privilege;
@@ -24,6 +25,8 @@ import dev.hedgerow.core.route.Reply;
 import dev.hedgerow.core.route.Route;
 import dev.hedgerow.core.row.RowResource;
 import dev.hedgerow.core.row.RowViews;
+import dev.hedgerow.database.host.CheckResult;
+import dev.hedgerow.database.host.CheckedMerges;
 import dev.hedgerow.database.host.Engine;
 import dev.hedgerow.database.host.RequestOperation;
 import dev.hedgerow.graph.Change;
@@ -211,12 +214,13 @@ public final class CommitResource {
         String branch = Parameters.branch(body.on());
         // An unknown commit is an error, and not the state at its timestamp.
         boolean isName = !body.at().isEmpty() && Character.isLetter(body.at().charAt(0));
+        String reason = CheckResult.reason(body.reason());
         var revert =
                 new MergeRequest.RevertTo(
                                 branch,
                                 ViewAddress.parse(isName ? body.at() : branch + "@" + body.at()),
                                 body.ifHead().map(Parameters::commit),
-                                body.message().orElse(""),
+                                CheckResult.withReason(body.message().orElse(""), reason),
                                 principal.actor(),
                                 once.commitKey(principal, call.key()))
                         .revertingChecks(body.revertChecks().orElse(false));
@@ -228,7 +232,8 @@ public final class CommitResource {
         }
         return Progress.written(
                 call,
-                progress -> revertTo(principal, request.graph(), revert, body.at(), progress));
+                progress ->
+                        revertTo(principal, request.graph(), revert, body.at(), reason, progress));
     }
 
     private WriteResult preview(Principal principal, Graph graph, MergeRequest.RevertTo revert) {
@@ -238,7 +243,9 @@ public final class CommitResource {
                         principal.account(),
                         graph,
                         () -> graph.previewRevertTo(revert));
-        WriteResult result = RowViews.previewed(graph, revert.branch(), preview);
+        WriteResult result =
+                RowViews.previewed(graph, revert.branch(), preview)
+                        .withWarning(CheckedMerges.dryRunWarning(graph, revert.branch()));
         return hasQueries(preview.counts())
                 ? result.withQueries(
                         queries(graph, preview.head(), revert.at(), !revert.revertsChecks()))
@@ -262,6 +269,7 @@ public final class CommitResource {
      * Reverts a branch to an earlier state as one commit.
      *
      * @param to the earlier state, as the audit log names it
+     * @param reason with which an administrator reverts although a check fails; may be empty
      * @param progress an exception from it ends a large revert, and nothing is written
      */
     public WriteResult revertTo(
@@ -269,30 +277,65 @@ public final class CommitResource {
             String graph,
             MergeRequest.RevertTo revert,
             String to,
+            String reason,
             MergeRequest.Progress progress) {
         Graph open = authorizer.commit(principal, REVERT, graph, revert.branch());
         CommitGuard guard = authorizer.guard(principal, open, revert.branch());
         CommitPolicy policy = guard.ofMerge().and(guard.unreviewed(REVERT, "to " + to));
         CommitTimestamp head = open.head(revert.branch());
+        CheckedMerges.Gate gate =
+                new CheckOverride(
+                                authorizer,
+                                principal,
+                                open,
+                                revert.branch(),
+                                reason,
+                                "give a reason")
+                        .gate(CheckedMerges.subject(revert.asMerge()));
         var reverted =
-                RequestOperation.runIfLarge(
-                        engine.operations(),
-                        principal.origin(),
-                        REVERT,
-                        open,
-                        revert.branch(),
-                        run ->
-                                engine.charged(
-                                                principal.account(),
-                                                () ->
-                                                        open.revertTo(
-                                                                policy, revert, run.and(progress)))
-                                        .orThrow());
+                engine.merges()
+                        .revertTo(
+                                principal.origin(),
+                                principal.account(),
+                                open,
+                                revert,
+                                gate,
+                                (condition, checked) ->
+                                        commit(
+                                                policy.and(condition),
+                                                principal,
+                                                open,
+                                                checked,
+                                                progress))
+                        .orThrow();
         // Without anything to undo, the outcome names the head, which is not a commit of this
         // revert.
         return reverted.replayed() || !reverted.commit().equals(head)
                 ? undone(open, revert.branch(), reverted)
                 : RowViews.written(open, revert.branch(), reverted);
+    }
+
+    private WriteOutcome commit(
+            CommitPolicy policy,
+            Principal principal,
+            Graph graph,
+            MergeRequest.RevertTo revert,
+            MergeRequest.Progress progress) {
+        return RequestOperation.runIfLarge(
+                engine.operations(),
+                principal.origin(),
+                REVERT,
+                graph,
+                revert.branch(),
+                run -> {
+                    WriteOutcome outcome =
+                            engine.charged(
+                                    principal.account(),
+                                    () -> graph.revertTo(policy, revert, run.and(progress)));
+                    // A rejection fails the operation, but after a conflict the checks can run
+                    // again.
+                    return outcome instanceof WriteOutcome.Conflict ? outcome : outcome.orThrow();
+                });
     }
 
     /** Reads what a revert has changed from its commit, so that a retry gets the same answer. */

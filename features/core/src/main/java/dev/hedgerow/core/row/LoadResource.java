@@ -21,14 +21,14 @@ import dev.hedgerow.exports.Manifest;
 import dev.hedgerow.files.Csv;
 import dev.hedgerow.files.CsvLayout;
 import dev.hedgerow.files.JsonLines;
+import dev.hedgerow.files.MigrationLine;
 import dev.hedgerow.files.Parquet;
 import dev.hedgerow.files.RowSource;
 import dev.hedgerow.files.Times;
 import dev.hedgerow.graph.CommitPolicy;
+import dev.hedgerow.graph.ExportedMigrations;
 import dev.hedgerow.graph.Graph;
-import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.LoadRequest;
-import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.kernel.AppliedMigration;
 import dev.hedgerow.kernel.HedgerowException;
@@ -132,7 +132,7 @@ public final class LoadResource {
 
         /** The migration records of its export, if it has exactly one. */
         default List<AppliedMigration> migrations() {
-            return List.of();
+            return MigrationLine.ofOne(sources());
         }
 
         @Override
@@ -190,7 +190,7 @@ public final class LoadResource {
             return load(principal, graph, load);
         }
         Graph open = authorizer.commit(principal, LOAD_ROWS, graph, load.branch());
-        if (!isEmptyAndBehind(open, load.branch(), records)) {
+        if (!ExportedMigrations.areAdopted(open, load.branch(), records)) {
             return load(principal, graph, load);
         }
         var _ =
@@ -203,22 +203,6 @@ public final class LoadResource {
                 records,
                 principal.actor());
         return result;
-    }
-
-    private static boolean isEmptyAndBehind(
-            Graph graph, String branch, List<AppliedMigration> records) {
-        try (GraphView view = graph.view(new ViewAddress.Head(branch))) {
-            List<String> own = view.migrations().stream().map(AppliedMigration::checksum).toList();
-            return own.size() < records.size()
-                    && own.equals(
-                            records.stream()
-                                    .limit(own.size())
-                                    .map(AppliedMigration::checksum)
-                                    .toList())
-                    && view.schema().nodes().stream()
-                            .allMatch(
-                                    type -> Schema.isSystem(type.name()) || view.count(type) == 0);
-        }
     }
 
     private List<RowSource> zoned(
@@ -554,7 +538,7 @@ public final class LoadResource {
 
         @Override
         public List<AppliedMigration> migrations() {
-            return migrations;
+            return migrations.isEmpty() ? Inputs.super.migrations() : migrations;
         }
 
         private void addKey(String text) {

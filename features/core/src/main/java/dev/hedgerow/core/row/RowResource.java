@@ -25,6 +25,7 @@ import dev.hedgerow.core.route.Parameters;
 import dev.hedgerow.core.route.Reply;
 import dev.hedgerow.core.route.Route;
 import dev.hedgerow.database.host.Engine;
+import dev.hedgerow.files.MigrationLine;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowChange;
 import dev.hedgerow.files.RowWriter;
@@ -42,6 +43,7 @@ import dev.hedgerow.graph.Statement;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.graph.WriteRequest;
+import dev.hedgerow.kernel.AppliedMigration;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -418,11 +420,15 @@ public final class RowResource {
         }
     }
 
-    /** Writes every row of a commit. */
+    /** Writes every row of a commit, after the records of its migrations. */
     public void export(
             Principal principal, String graph, ViewAddress.AtCommit at, RowWriter writer) {
         Graph open = authorizer.graph(principal, Privilege.READ, EXPORT_ROWS, graph);
         try (GraphView view = open.view(at)) {
+            List<AppliedMigration> records = view.migrations();
+            if (!records.isEmpty()) {
+                writer.write(MigrationLine.of(records));
+            }
             var _ = view.export(writer);
         }
     }

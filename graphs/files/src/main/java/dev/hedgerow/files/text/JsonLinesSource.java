@@ -2,18 +2,22 @@ package dev.hedgerow.files.text;
 
 import dev.hedgerow.files.JsonLines;
 import dev.hedgerow.files.JsonRows;
+import dev.hedgerow.files.MigrationLine;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowSource;
 import dev.hedgerow.files.SourceLocation;
+import dev.hedgerow.kernel.AppliedMigration;
 import dev.hedgerow.kernel.Violation;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.CharsetDecoder;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
 
 /** Reads rows from a file of JSON Lines; see {@link JsonLines} for the format. */
 public final class JsonLinesSource implements RowSource {
@@ -23,6 +27,12 @@ public final class JsonLinesSource implements RowSource {
     private final BiFunction<SourceLocation, String, Row> parser;
     private final Lines lines;
     private final CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder();
+
+    /** Null until the first line was read. */
+    private @Nullable List<AppliedMigration> migrations;
+
+    /** The first row, until it is returned. */
+    private Optional<Row> first = Optional.empty();
 
     /** Reads rows in the form of {@link JsonRows}. */
     public JsonLinesSource(Input input) {
@@ -44,7 +54,25 @@ public final class JsonLinesSource implements RowSource {
     }
 
     @Override
+    public List<AppliedMigration> migrations() {
+        if (migrations == null) {
+            Optional<Row> row = read();
+            Optional<List<AppliedMigration>> records = row.flatMap(MigrationLine::parse);
+            first = row.filter(_ -> records.isEmpty());
+            migrations = records.orElse(List.of());
+        }
+        return migrations;
+    }
+
+    @Override
     public Optional<Row> next() {
+        var _ = migrations();
+        Optional<Row> row = first.isPresent() ? first : read();
+        first = Optional.empty();
+        return row;
+    }
+
+    private Optional<Row> read() {
         try {
             while (lines.next()) {
                 var row = row(new SourceLocation(input.name(), lines.number()));

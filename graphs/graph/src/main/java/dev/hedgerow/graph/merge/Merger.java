@@ -80,7 +80,15 @@ public final class Merger {
      */
     public MergePreview preview(
             MergeRequest request, MergePreview.Page listing, Optional<CommitTimestamp> into) {
-        return preview(task(request), listing, into);
+        if (request.source() != MergeRequest.Source.EARLIER_STATE) {
+            return preview(task(request), listing, into);
+        }
+        var revert =
+                MergeRequest.RevertTo.of(
+                        request.into(), ViewAddress.parse(request.from()), request.actor());
+        try (var earlier = BranchSnapshot.open(graphContext, revert.at())) {
+            return preview(task(revert, earlier.layers()), listing, into);
+        }
     }
 
     /** See {@code Graph.changedBySource}. */
@@ -165,6 +173,7 @@ public final class Merger {
     }
 
     private Task task(MergeRequest request) {
+        assert request.source() != MergeRequest.Source.EARLIER_STATE : "only for previews";
         return new Task(request, target -> MergeSource.of(graphContext, request, target));
     }
 

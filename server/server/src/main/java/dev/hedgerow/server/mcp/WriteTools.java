@@ -138,6 +138,7 @@ final class WriteTools {
                 ReadTools.changes(
                         preview, ReadTools.fields(preview, "graph", "counts", "violations"));
         content.put(CONFLICTS, AnswerSize.conflicts(preview));
+        ReadTools.list(preview, "warnings").forEach(each -> content.put("next_step", each));
         return new Content(content);
     }
 

@@ -1668,7 +1668,7 @@ paths:
     get:
       tags: [Archive]
       operationId: export
-      description: "Exports all nodes, then all relationships, as one JSON row a line. `load` accepts the same format. The header `Hedgerow-Commit` has the commit. If the export fails, the last line is {@code {\"problem\": {…}}}.\n\nParquet and CSV come as a ZIP archive with a directory for each type. Its last file is `manifest.json`, or `problem.json` if the export fails."
+      description: "Exports all nodes, then all relationships, as one JSON row a line. `load` accepts the same format. The header `Hedgerow-Commit` has the commit. If the export fails, the last line is {@code {\"problem\": {…}}}. If the graph has had migrations, the first row has the type `_Migration`, and their records.\n\nParquet and CSV come as a ZIP archive with a directory for each type. Its last file is `manifest.json`, or `problem.json` if the export fails."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
         - {name: at, in: query, description: "A view: a branch, a commit or a time. Default: `main`.", schema: {type: string}}
@@ -4144,6 +4144,7 @@ components:
         violations: {type: array, items: {$ref: "#/components/schemas/Violation"}, description: "The constraints that the merged rows violate. The merge is rejected."}
         truncated: {type: boolean, description: "Whether there are more changes or conflicts than the response lists"}
         next: {type: string, description: "The `after` of the next page of conflicts; absent on the last one"}
+        warnings: {type: array, items: {type: string}, description: "That the target has checks, which a dry run does not run"}
     MergeReview:
       description: "A request to merge the branch of a review."
       type: object
@@ -5006,6 +5007,7 @@ components:
         message: {type: string, maxLength: 4096}
         dryRun: {type: boolean, description: "Whether to write nothing and list the first 1,000 changes"}
         revertChecks: {type: boolean, default: false, description: "Whether to delete or change back the checks that are newer than `at`. Otherwise the branch keeps the checks that it has"}
+        reason: {type: string, description: "Why an administrator reverts although a check fails"}
       additionalProperties: false
     Review:
       description: "A request to merge a branch, which waits for a reviewer."

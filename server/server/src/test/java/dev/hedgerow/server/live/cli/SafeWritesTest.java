@@ -395,6 +395,66 @@ final class SafeWritesTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    void loadedLinesDoNotRunTheirMigrationsAgain(boolean isOpen) throws IOException {
+        String graph = "lines-" + isOpen;
+        String directory = cents(graph, isOpen);
+        ok("apply", graph, directory);
+        String export = directory + ".jsonl";
+        assertThat(ok("export", graph, "--to", export)).contains("Exported 1 row ");
+        ok("graph", "create", graph + "-copy", file("copy.pg", ok("schema", "show", graph)));
+
+        ok("load", graph + "-copy", export);
+        ok("apply", graph + "-copy", directory);
+        ok("load", graph, export);
+
+        assertThat(rows(graph + "-copy", "MATCH (i:Item) RETURN i.price")).containsExactly("200");
+    }
+
+    @Test
+    void convertedGraphDoesNotRunItsMigrationsAgain() throws IOException {
+        String directory = cents("loose", true);
+        ok("apply", "loose", directory);
+
+        ok("graph", "convert", "loose", "strict");
+        ok("apply", "strict", directory);
+
+        assertThat(rows("strict", "MATCH (i:Item) RETURN i.price")).containsExactly("200");
+    }
+
+    @Test
+    void revertToAStateRunsTheChecksAndADryRunSaysThatItDoesNot() throws IOException {
+        ok("graph", "create", "ward", file("ward.pg", "node Bed { k: I64 @key }"));
+        ok("query", "ward", "CREATE (:Bed {k: 1})");
+        ok("tag", "create", "ward", "unstaffed");
+        ok("schema", "add-property", "ward", "Bed", "nurse", "String");
+        ok("query", "ward", "MATCH (b:Bed) SET b.nurse = 'Ann'");
+        ok("tag", "create", "ward", "staffed");
+        ok("query", "ward", "CREATE (:Bed {k: 2, nurse: 'Bo'})");
+        assertThat(ok("revert", "ward", "--to", "staffed", "--dry-run")).doesNotContain("checks");
+        ok("check", "add", "ward", "tended", "MATCH (b:Bed) WHERE b.nurse IS NULL RETURN b.k");
+        ok("branch", "create", "ward", "side");
+        ok("revert", "ward@side", "--to", "unstaffed");
+        String nurses = "MATCH (b:Bed) RETURN coalesce(b.nurse, 'none') ORDER BY b.k";
+
+        assertThat(run("revert", "ward", "--to", "unstaffed"))
+                .contains("exit", "revert fails tended", "--reason");
+        assertThat(rows("ward", nurses)).containsExactly("Ann", "Bo");
+        assertThat(
+                        List.of(
+                                ok("revert", "ward", "--to", "unstaffed", "--dry-run"),
+                                ok("merge", "ward", "side", "--dry-run"),
+                                ok("cherry-pick", "ward", "side", "--dry-run")))
+                .allMatch(output -> output.contains("has not run the checks of main"));
+
+        ok("revert", "ward", "--to", "staffed");
+        assertThat(rows("ward", nurses)).containsExactly("Ann");
+        ok("revert", "ward", "--to", "unstaffed", "--reason", "closed");
+        assertThat(rows("ward", nurses)).containsExactly("none");
+        assertThat(ok("log", "ward", "-o", "json")).contains("Reason: closed");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
     void migrationThatHasMissedRowsOfMainDoesNotMerge(boolean isOpen) throws IOException {
         String graph = "missed-" + isOpen;
         String directory = cents(graph, isOpen);
