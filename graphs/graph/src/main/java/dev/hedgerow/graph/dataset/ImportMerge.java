@@ -10,7 +10,6 @@ import dev.hedgerow.graph.ImportRequest.Kind;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.MergeConflict.Mention;
 import dev.hedgerow.graph.MergeRequest.Resolution;
-import dev.hedgerow.graph.Node;
 import dev.hedgerow.graph.baseline.Baseline;
 import dev.hedgerow.graph.baseline.Datasets;
 import dev.hedgerow.graph.baseline.PlannedRows;
@@ -30,7 +29,6 @@ import dev.hedgerow.graph.storage.Sizes;
 import dev.hedgerow.kernel.MemoryReservation;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.NodeType;
-import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.store.ExternalSorter;
 import dev.hedgerow.store.Tuple;
@@ -85,6 +83,8 @@ final class ImportMerge implements AutoCloseable {
     private final IdentityChecks identities;
     private final MemoryReservation memory = new MemoryReservation();
 
+    private final RemovedNodes removedNodes = new RemovedNodes(memory);
+    private final RowCaptions captions;
     private final Counts.Tally withdrawn = new Counts.Tally();
     private final MovedRelationships moved;
 
@@ -114,6 +114,7 @@ final class ImportMerge implements AutoCloseable {
         baseline = datasets.baseline(request.files().after().name());
         writes = new ImportWrites(request, datasets, files.violations(), locations, out);
         identities = new IdentityChecks(request, datasets, this::refuse);
+        captions = new RowCaptions(rows, row -> ends(row).stream().map(this::read).toList());
         conflicts.nodesReturnAs(node -> outcomes.containsKey(node) ? read(node).base() : Map.of());
         hasReferences =
                 request.files().tables().values().stream()
@@ -380,10 +381,11 @@ final class ImportMerge implements AutoCloseable {
                                 row.ours(),
                                 null,
                                 "it was removed from the files, and its relationship %s was added or changed in the graph"
-                                        .formatted(caption(foreign.get())),
-                                mention(foreign.get()));
+                                        .formatted(captions.caption(foreign.get())),
+                                captions.mention(foreign.get()));
         remove(row, result, isDisputed);
         if (result == null) {
+            removedNodes.add(node);
             rows.edges(branch, node).forEach(edge -> orphans.add(LoadedRow.key(edge), NEW));
         } else {
             writes.keptEdits++;
@@ -500,9 +502,12 @@ final class ImportMerge implements AutoCloseable {
         if (theirs.equals(row.base()) && returnsWithEnd(row)) {
             result = theirs;
         }
-        if (row.imported == null && !row.isInGraph() && lacksEnd(row)) {
-            Mention source = mention(read(ends(row).getFirst()));
-            Mention target = mention(read(ends(row).getLast()));
+        // The resolution that restores its end must not make its own resolution an unknown one.
+        if (row.imported == null
+                && !row.isInGraph()
+                && (lacksEnd(row) || (returnsWithEnd(row) && conflicts.isResolved(row.ref())))) {
+            Mention source = captions.mention(read(ends(row).getFirst()));
+            Mention target = captions.mention(read(ends(row).getLast()));
             result =
                     conflicts.choose(
                             row.ref(),
@@ -515,52 +520,31 @@ final class ImportMerge implements AutoCloseable {
                             target);
         }
         if (result != null && lacksEnd(row)) {
-            for (Ref end : ends(row)) {
-                if (outcomes.replace(end, NodeOutcome.DELETED, NodeOutcome.NEEDED)) {
-                    MergedRow node = read(end);
-                    writes.write(node, node.base());
-                    Baseline.Imported old = Objects.requireNonNull(node.imported);
-                    if (!old.isOwned() || !old.decisions().equals(RowDecisions.NONE)) {
-                        baseline.put(old.owned().with(RowDecisions.NONE), out);
-                    }
-                }
-            }
+            restoreEnds(row);
         }
         writes.advance(row, theirs, result);
         return result != null;
     }
 
-    private Mention mention(MergedRow row) {
-        return new Mention(
-                caption(row),
-                rows.key(row.ref()),
-                Optional.ofNullable(rows.entity(row.ref(), row.base()))
-                        .filter(Node.class::isInstance)
-                        .map(Node.class::cast));
-    }
-
-    private String caption(MergedRow row) {
-        if (!row.type.rows().isOpen()) {
-            return rows.key(row.ref()).toString();
+    /** Brings back the ends of a relationship that a user has deleted. */
+    private void restoreEnds(MergedRow row) {
+        for (Ref end : ends(row)) {
+            if (outcomes.replace(end, NodeOutcome.DELETED, NodeOutcome.NEEDED)) {
+                MergedRow node = read(end);
+                writes.write(node, node.base());
+                Baseline.Imported old = Objects.requireNonNull(node.imported);
+                if (!old.isOwned() || !old.decisions().equals(RowDecisions.NONE)) {
+                    baseline.put(old.owned().with(RowDecisions.NONE), out);
+                }
+            }
         }
-        Map<Integer, Object> values =
-                row.isInFiles() ? row.onto(row.base()) : row.isInGraph() ? row.ours() : row.base();
-        return values == null
-                ? "a new node"
-                : row.type.type() instanceof NodeType
-                        ? OpenRow.of(values).caption()
-                        : "(%s)-[:%s]->(%s)"
-                                .formatted(
-                                        caption(read(ends(row).getFirst())),
-                                        OpenRow.of(values).type(),
-                                        caption(read(ends(row).getLast())));
     }
 
     private void refuse(MergedRow row, String problem, String fix) {
         files.violations()
                 .add(
                         locations.decode(row.location()),
-                        "'%s' %s".formatted(caption(row), problem),
+                        "'%s' %s".formatted(captions.caption(row), problem),
                         fix);
     }
 
@@ -730,17 +714,20 @@ final class ImportMerge implements AutoCloseable {
         private boolean filesWin(
                 @Nullable MergedRow old, @Nullable MergedRow rival, @Nullable MergedRow next) {
             MergedRow any = Objects.requireNonNull(next == null ? old : next);
+            boolean canReturn = old == null || !removedNodes.contains(ends(old).getLast());
             Resolution.Choice choice =
                     conflicts.chooseReference(
                             ends(any).getFirst(),
                             version(old, MergedRow::base),
                             version(rival, MergedRow::ours),
-                            version(next, MergedRow::theirs));
+                            version(next, MergedRow::theirs),
+                            canReturn);
             if (choice instanceof Resolution.Base) {
                 rivals(any)
                         .filter(each -> old == null || !each.ref().equals(old.ref()))
                         .forEach(each -> writes.write(each, null));
                 if (old != null) {
+                    restoreEnds(old);
                     writes.write(old, old.base());
                 }
             }

@@ -126,11 +126,27 @@ public final class ImportConflicts {
         };
     }
 
-    /** The side that wins the conflict of a node's single reference. Null is no relationship. */
+    /** Whether the request names the conflict of a whole row. */
+    public boolean isResolved(Ref ref) {
+        return merge.conflicts().isResolved(sides.rows().key(ref).toString());
+    }
+
+    /**
+     * The side that wins the conflict of a node's single reference. Null is no relationship.
+     *
+     * @param baseCanReturn false if the files remove the node to which the base refers
+     */
     public MergeRequest.Resolution.Choice chooseReference(
-            Ref source, @Nullable Version base, @Nullable Version ours, @Nullable Version theirs) {
+            Ref source,
+            @Nullable Version base,
+            @Nullable Version ours,
+            @Nullable Version theirs,
+            boolean baseCanReturn) {
         return new ToOneRelationships(sides, merge)
-                .settle(new Dispute(sides.stored(source), base, ours, theirs, false), merge);
+                .settle(
+                        new Dispute(sides.stored(source), base, ours, theirs, false),
+                        merge,
+                        baseCanReturn);
     }
 
     /**

@@ -221,6 +221,13 @@ public final class ToOneRelationships {
      * @param merge gets the conflict
      */
     Resolution.Choice settle(Dispute dispute, ThreeWayMerge merge) {
+        return settle(dispute, merge, true);
+    }
+
+    /**
+     * @param offersBase false if the merge itself removes the target of the base
+     */
+    Resolution.Choice settle(Dispute dispute, ThreeWayMerge merge, boolean offersBase) {
         Version ours = dispute.ours();
         Version theirs = dispute.theirs();
         if (ours != null && theirs != null && content(ours).equals(content(theirs))) {
@@ -229,7 +236,7 @@ public final class ToOneRelationships {
         String id = merge.conflicts().idOf(dispute.source(), property(dispute));
         String resolved = merge.conflicts().resolvedId(dispute.source(), property(dispute));
         Resolution.Choice choice = merge.conflicts().choice(resolved, () -> digest(dispute));
-        merge.conflicts().add(id, choice, () -> conflict(dispute, id));
+        merge.conflicts().add(id, choice, () -> conflict(dispute, id, offersBase));
         return Objects.requireNonNullElseGet(
                 merge.ofWholeRows(id, choice, hasBase(dispute)), Resolution.Ours::new);
     }
@@ -322,7 +329,7 @@ public final class ToOneRelationships {
         return HexFormat.of().formatHex(IdempotencyRecord.digestOf(parts), 0, ConflictDigest.BYTES);
     }
 
-    private ConflictRow conflict(Dispute dispute, String id) {
+    private ConflictRow conflict(Dispute dispute, String id, boolean offersBase) {
         Conflicts conflicts = threeWay.conflicts();
         Version base = dispute.base();
         // A side without a relationship is shown with the commit that deleted that of the base.
@@ -343,7 +350,9 @@ public final class ToOneRelationships {
                                         property(dispute).substring(1)),
                         conflicts.open(dispute.source()),
                         dispute.versions().map(this::target).toList(),
-                        Choices.of(hasBase(dispute), choice -> canTake(dispute, choice))),
+                        Choices.of(
+                                offersBase && hasBase(dispute),
+                                choice -> canTake(dispute, choice))),
                 sides.stored(old),
                 RowVersions.WHOLE_ROW,
                 dispute.ours() == null ? old : dispute.ours().edge(),
