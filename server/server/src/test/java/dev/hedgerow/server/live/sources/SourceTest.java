@@ -89,18 +89,20 @@ class SourceTest {
         assertThat(change(graph, "1,11\n2,12,13\n").failure())
                 .contains("skipBadRows")
                 .doesNotContain("--skip");
-        assertThat(change(graph, "1,11\n,12\n").failure()).contains("_import.json", "skipBadRows");
+        graph.file("items.csv", "id,n\n1,11\n,12\n");
+        assertThat(graph.act("resume").failure()).contains("key", "_import.json", "skipBadRows");
         graph.file("_import.json", "{\"skipBadRows\": true}");
-        graph.act("touch").await("fresh");
+        graph.act("resume").await("fresh");
         assertThat(graph.rows(ALL)).containsExactly("1|11");
 
         assertThat(change(graph, "1,11\n,12\n3\n").failure()).contains("padShortRows");
         graph.file("_import.json", "{\"skipBadRows\": true, \"padShortRow\": true}");
-        assertThat(graph.act("touch").failure()).contains("_import.json must", "padShortRow'");
+        assertThat(graph.act("resume").failure()).contains("_import.json must", "padShortRow'");
         graph.file(
                 "_import.json",
                 "{\"skipBadRows\": true, \"padShortRows\": true, \"nulls\": [\"Infinity\"]}");
-        change(graph, "1,11\n,12\n3\n4,Infinity\n").await("fresh");
+        graph.file("items.csv", "id,n\n1,11\n,12\n3\n4,Infinity\n");
+        graph.act("resume").await("fresh");
         assertThat(graph.rows(ALL)).containsExactly("1|11", "3|null", "4|null");
     }
 
