@@ -66,10 +66,7 @@ class SlowClientsTest {
                     "/storage",
                     "/publications",
                     "/query/check",
-                    "/memory",
-                    "/memory/brief",
-                    "/memory/facts",
-                    "/memory/recall");
+                    "/memory");
 
     @TempDir Path folder;
 
@@ -94,6 +91,8 @@ class SlowClientsTest {
                         "/blame?type=Doc&key=0",
                         "/diff?from=" + first,
                         "/feed",
+                        "/memory/brief",
+                        "/memory/facts?limit=1000",
                         "/merge/checks?from=draft",
                         "/reviews",
                         "/reviews/{review}",
@@ -116,6 +115,7 @@ class SlowClientsTest {
                         2);
         var bodies = new LinkedHashMap<String, Object>();
         bodies.put("/find", Map.of("type", "Doc", "limit", 2));
+        bodies.put("/memory/recall", Map.of("query", "wide", "limit", 100));
         bodies.put("/search", Map.of("text", "wide", "limit", 2));
         bodies.put("/schema/plan", Map.of("schema", schema("@unique")));
         bodies.put("/merge/dry-run", Map.of("from", "draft"));
@@ -167,6 +167,7 @@ class SlowClientsTest {
     @LongTier
     void everyRouteLeavesTheServerAlive() throws Exception {
         try (var server = new SmallServer(folder, "")) {
+            server.remember();
             for (List<Request> ofRoute : server.fill().values()) {
                 for (Request request : ofRoute) {
                     server.flood(request);
@@ -318,6 +319,30 @@ class SlowClientsTest {
             return requests(first, last);
         }
 
+        /**
+         * A memory with full pages of the longest facts, and wider ones that Cypher has written.
+         */
+        void remember() throws IOException {
+            String text = "wide text ".repeat(50_000);
+            post("", Map.of("name", "memory"));
+            var _ = call(administrator, "PUT", "/v1/graphs/memory/memory", Map.of());
+            post(
+                    "/memory/query",
+                    Map.of(
+                            "cypher",
+                            "UNWIND range(1, 1000) AS i CREATE (:Fact {text: left(toString(i) + ' ' + $text, CASE WHEN i <= $wide THEN size($text) ELSE 2000 END), pinned: i <= 30})",
+                            "parameters",
+                            Map.of("text", text, "wide", ROWS)));
+            assertThat(
+                            call(
+                                            reader,
+                                            "POST",
+                                            "/v1/graphs/memory/memory/recall",
+                                            Map.of("query", "wide", "limit", 100))
+                                    .get("facts"))
+                    .hasSize(100);
+        }
+
         private String write(String branch, int id, String property, Object value)
                 throws IOException {
             var data = new LinkedHashMap<String, Object>(Map.of("id", id, "title", "wide " + id));
@@ -355,7 +380,9 @@ class SlowClientsTest {
                     text(
                             token,
                             request.method(),
-                            "/v1/graphs/wide" + request.path(),
+                            "/v1/graphs/"
+                                    + (request.path().startsWith("/memory") ? "memory" : "wide")
+                                    + request.path(),
                             request.body(),
                             request.accept());
             flood(request.path() + " as " + request.accept(), _ -> text);
