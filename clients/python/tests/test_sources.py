@@ -29,7 +29,12 @@ def test_source_is_added_steered_and_removed(server: Server, db: hedgerow.Client
     assert failure is not None
     assert "Item.n" in failure.detail
     assert "behind the source" in graph.query("RETURN 1").warnings[0]
+    assert graph.query("RETURN 1").source.state == "paused"
     assert sources.wait(sources.migrate("fed")).state == "fresh"
+    fresh = hedgerow.SourceFreshness(state="fresh", lag_ms=0)
+    assert graph.query("RETURN 1").source == graph.search("a").source == fresh
+    with pytest.raises(hedgerow.ConflictError, match="follows PostgreSQL"):
+        graph.query("RETURN 1", min_source_position="0/1")
     assert [row[0] for row in graph.query("MATCH (i:Item) RETURN i.id")] == [3]
 
     (folder / "items.csv").write_text("id\n3\n4\n")

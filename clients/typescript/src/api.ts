@@ -1179,6 +1179,7 @@ export interface Found {
     rows: FoundRow[];
     /** The position of the next page. Absent on the last page. */
     next?: Record<string, Json>;
+    source?: SourceFreshness;
 }
 
 /** A node, which has a type, a key and an id, or a relationship, which has its type as `edge` and the keys of its ends. */
@@ -2408,6 +2409,8 @@ export interface Query {
     waitForVectors?: boolean;
     /** Whether a query is rejected that creates, merges, reverts or deletes branches, or changes tags, graphs or users */
     stayOnBranch?: boolean;
+    /** A position in the log of the graph's PostgreSQL source, such as `0/16B3748`. The query first waits until main has it, and fails with `behind` after its timeout */
+    minSourcePosition?: string;
 }
 
 /** What a query would return and need, found without running it. */
@@ -2465,6 +2468,7 @@ export interface QueryResult {
     statistics: Statistics;
     /** Why the result is behind its branch or source, names that an open graph lacks, and what the schema of a typed graph makes impossible */
     warnings?: string[];
+    source?: SourceFreshness;
 }
 
 /** The last line of a streamed result. */
@@ -2474,6 +2478,7 @@ export interface QuerySummary {
     statistics: Statistics;
     /** Why the result is behind its branch or source, names that an open graph lacks, and what the schema of a typed graph makes impossible */
     warnings?: string[];
+    source?: SourceFreshness;
 }
 
 /** What a query changed, as one commit. */
@@ -3034,6 +3039,8 @@ export interface RunStoredQuery {
     id?: string;
     /** Whether it first waits, at most for its timeout, until the vectors of `@embed` are computed */
     waitForVectors?: boolean;
+    /** As in a query */
+    minSourcePosition?: string;
 }
 
 /** The open transactions, the oldest first. A query outside a session is one. */
@@ -3214,6 +3221,7 @@ export interface SearchResult {
     missingVectors: number;
     /** Name the indexes that are missing or could not be searched */
     warnings: string[];
+    source?: SourceFreshness;
 }
 
 /** The caller and its permissions. */
@@ -3348,6 +3356,18 @@ export interface SourceFailure {
 export interface SourceFilter {
     column: string;
     value: string;
+}
+
+/** How far an answer from main is behind the graph's source. */
+export interface SourceFreshness {
+    /** That of the source; also `behind` if a release hides its commits */
+    state: "fresh" | "stale" | "behind" | "paused" | "lost";
+    /** The answer has every transaction before this position of the log. Absent if no log continues the graph */
+    position?: string;
+    /** How long changes have been missing; 0 while it is fresh, which allows the log to be 5 seconds late */
+    lagMs: number;
+    /** Why it is not fresh */
+    reason?: string;
 }
 
 /** The change log of a followed source. */

@@ -1,5 +1,5 @@
 /** Reads the response of a query: a header, a line for each row, and a summary or a problem. */
-import type { Counts, Json, QueryHeader, QueryLine, QuerySummary } from "./api.js";
+import type { Counts, Json, QueryHeader, QueryLine, QuerySummary, SourceFreshness } from "./api.js";
 import { errorOf } from "./errors.js";
 import { HedgerowError, NoAnswer } from "./http.js";
 import { lineGroups } from "./lines.js";
@@ -21,6 +21,8 @@ export interface Result<R = Row> {
     /** Whether an earlier call with the same key has made these changes. */
     replayed: boolean;
     warnings: string[];
+    /** How far it is behind the graph's source, if that has one. */
+    source?: SourceFreshness;
 }
 
 const exchangeOf = (transport: Transport, call: Omit<Call, "method">) =>
@@ -55,14 +57,14 @@ async function* read<R>(response: Response, call: Call): AsyncGenerator<R[], Omi
     if (!header || !summary) {
         throw new NoAnswer();
     }
-    const { truncated, written: { counts = {}, replayed = false } = {}, warnings = [] } = summary;
+    const { truncated, written: { counts = {}, replayed = false } = {}, warnings = [], source } = summary;
     const columns = header.columns.map(({ name }) => name);
     if (replayed && columns.length > 0 && call.isKeyGenerated) {
         const detail =
             "The statement has committed, but its response was lost, and its rows cannot be sent again: read the data to learn them";
         throw errorOf(409, { code: "token_reused", detail, context: { lastCommit: header.commit } }, true);
     }
-    return { columns, commit: header.commit, truncated, counts, replayed, warnings };
+    return { columns, commit: header.commit, truncated, counts, replayed, warnings, ...(source && { source }) };
 }
 
 /** Reads all rows. If the response ends early, the query is repeated as a whole. */

@@ -42,6 +42,7 @@ class QueryMethods(GraphBase):
         max_rows: int | None = None,
         merged_with: str | None = None,
         min_commit: str | None = None,
+        min_source_position: str | None = None,
         message: str | None = None,
         idempotency_key: str | None = None,
         wait_for_vectors: bool = False,
@@ -56,6 +57,8 @@ class QueryMethods(GraphBase):
             max_rows: The maximum number of rows. ``truncated`` tells whether there are more.
             merged_with: A branch. The query reads the state after a merge of it, which is not made.
             min_commit: The query fails if its result cannot contain this commit.
+            min_source_position: First waits until the graph has this position of its PostgreSQL
+                source, such as ``pg_current_wal_lsn()`` after a commit.
             message: The message of the commit, if the query changes the graph.
             idempotency_key: The idempotency key, if the query changes the graph.
             wait_for_vectors: First waits until the vectors of ``@embed`` are computed.
@@ -65,6 +68,7 @@ class QueryMethods(GraphBase):
             "maxRows": max_rows,
             "merge": merged_with,
             "minCommit": min_commit,
+            "minSourcePosition": min_source_position,
             "message": message,
             "waitForVectors": wait_for_vectors or None,
         }
@@ -116,6 +120,7 @@ class QueryMethods(GraphBase):
         timeout: float | None = None,
         max_rows: int | None = None,
         min_commit: str | None = None,
+        min_source_position: str | None = None,
         message: str | None = None,
         wait_for_vectors: bool = False,
         idempotency_key: str | None = None,
@@ -129,6 +134,7 @@ class QueryMethods(GraphBase):
             "definedAt": None if defined_at is None else view(defined_at),
             "maxRows": max_rows,
             "minCommit": min_commit,
+            "minSourcePosition": min_source_position,
             "message": message,
             "waitForVectors": wait_for_vectors,
         }

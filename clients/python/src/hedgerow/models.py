@@ -36,6 +36,22 @@ class Counts:
 
 
 @dataclass(frozen=True, slots=True)
+class SourceFreshness:
+    """How far an answer from main is behind the graph's source."""
+
+    #: That of the source; also ``behind`` if a release hides its commits
+    state: Literal["fresh", "stale", "behind", "paused", "lost"]
+    #: How long changes have been missing; 0 while it is fresh, which allows the log to be 5 seconds
+    #: late
+    lag_ms: int
+    #: The answer has every transaction before this position of the log. Absent if no log continues
+    #: the graph
+    position: str | None = None
+    #: Why it is not fresh
+    reason: str | None = None
+
+
+@dataclass(frozen=True, slots=True)
 class ValueCount:
     """A value and its frequency in a column."""
 

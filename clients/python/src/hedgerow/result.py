@@ -15,9 +15,10 @@ from . import _drawing, _frames, _networkx
 from ._columns import Column, decoded, joined, values
 from ._display import count_text, html_table, text_table
 from ._http import ConnectionLostError, Response
+from ._json import build
 from ._transport import Call, IncompleteResponseError, Transport, json_lines
 from .errors import InvalidRequestError, error_of
-from .models import Counts, counts_text
+from .models import Counts, SourceFreshness, counts_text
 
 if TYPE_CHECKING:
     import networkx
@@ -88,6 +89,7 @@ class Result(Sequence[Row]):
             rows.
         milliseconds: The time that the server needed.
         warnings: About names that an open graph lacks, and what a schema makes impossible.
+        source: How far the result is behind the graph's source, if that has one.
     """
 
     def __init__(
@@ -102,6 +104,7 @@ class Result(Sequence[Row]):
         replayed: bool = False,
         milliseconds: float = 0,
         warnings: Sequence[str] = (),
+        source: SourceFreshness | None = None,
     ) -> None:
         self.columns = columns
         self._data: list[Column] = (
@@ -114,6 +117,7 @@ class Result(Sequence[Row]):
         self.replayed = replayed
         self.milliseconds = milliseconds
         self.warnings = tuple(warnings)
+        self.source = source
 
     @cached_property
     def rows(self) -> list[Row]:
@@ -326,6 +330,7 @@ class ResultStream(Iterator[Row]):
             replayed=written.get("replayed", False),
             milliseconds=summary.get("statistics", {}).get("totalMs", 0),
             warnings=summary.get("warnings", ()),
+            source=build(SourceFreshness, summary["source"]) if "source" in summary else None,
         )
         if len(batches) == 1:
             result._data = batches[0]

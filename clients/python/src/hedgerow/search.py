@@ -6,6 +6,8 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any
 
+from ._json import build
+from .models import SourceFreshness
 from .values import Node, Relationship, decode
 
 
@@ -42,12 +44,14 @@ class SearchResult:
     Attributes:
         missing_vectors: Rows whose vector is not computed yet. Only their words can find them.
         warnings: Name the indexes that are missing or could not be searched.
+        source: How far the hits are behind the graph's source, if that has one.
     """
 
     commit: str
     hits: tuple[Hit, ...]
     missing_vectors: int
     warnings: tuple[str, ...]
+    source: SourceFreshness | None = None
 
     def __iter__(self) -> Iterator[Hit]:
         return iter(self.hits)
@@ -62,7 +66,9 @@ class SearchResult:
 def search_result(json: Mapping[str, Any]) -> SearchResult:
     """Converts the typed JSON of a search."""
     hits = tuple(_hit(each) for each in json["hits"])
-    return SearchResult(json["commit"], hits, json["missingVectors"], tuple(json["warnings"]))
+    source = build(SourceFreshness, json["source"]) if "source" in json else None
+    warnings = tuple(json["warnings"])
+    return SearchResult(json["commit"], hits, json["missingVectors"], warnings, source)
 
 
 def _hit(json: Mapping[str, Any]) -> Hit:

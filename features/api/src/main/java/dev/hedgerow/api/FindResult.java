@@ -26,7 +26,8 @@ public final class FindResult {
             String branch,
             String commit,
             List<Row> rows,
-            Optional<Map<String, @Nullable Object>> next) {}
+            Optional<Map<String, @Nullable Object>> next,
+            Optional<Source.Freshness> source) {}
 
     /**
      * A node at a commit.
@@ -131,7 +132,8 @@ public final class FindResult {
             String commit,
             List<Hit> hits,
             long missingVectors,
-            List<String> warnings) {}
+            List<String> warnings,
+            Optional<Source.Freshness> source) {}
 
     /**
      * A node or a relationship, without its vectors.

@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  *     of {@code @embed} are computed
  * @param stayOnBranch whether a query is rejected that creates, merges, reverts or deletes
  *     branches, or changes tags, graphs or users
+ * @param minSourcePosition a position in the log of the graph's PostgreSQL source, such as {@code
+ *     0/16B3748}. The query first waits until main has it, and fails with {@code behind} after its
+ *     timeout
  */
 public record Query(
         @Constraint(max = 65_536) String cypher,
@@ -36,7 +39,8 @@ public record Query(
         Optional<String> merge,
         @Constraint(min = 1, max = 64) Optional<String> id,
         Optional<Boolean> waitForVectors,
-        Optional<Boolean> stayOnBranch) {
+        Optional<Boolean> stayOnBranch,
+        Optional<String> minSourcePosition) {
 
     /** A query on the default branch, with the server's limits. */
     public static Query of(String cypher) {
@@ -61,6 +65,7 @@ public record Query(
         builder.id = id;
         builder.waitForVectors = waitForVectors;
         builder.stayOnBranch = stayOnBranch;
+        builder.minSourcePosition = minSourcePosition;
         return builder;
     }
 
@@ -78,6 +83,7 @@ public record Query(
         private Optional<String> id = Optional.empty();
         private Optional<Boolean> waitForVectors = Optional.empty();
         private Optional<Boolean> stayOnBranch = Optional.empty();
+        private Optional<String> minSourcePosition = Optional.empty();
 
         private Builder(String cypher) {
             this.cypher = cypher;
@@ -138,6 +144,11 @@ public record Query(
             return this;
         }
 
+        public Builder minSourcePosition(String position) {
+            this.minSourcePosition = Optional.of(position);
+            return this;
+        }
+
         public Query build() {
             return new Query(
                     cypher,
@@ -151,7 +162,8 @@ public record Query(
                     merge,
                     id,
                     waitForVectors,
-                    stayOnBranch);
+                    stayOnBranch,
+                    minSourcePosition);
         }
     }
 

@@ -27,7 +27,8 @@ public record QueryResult(
         boolean truncated,
         Optional<Written> written,
         Statistics statistics,
-        Optional<List<String>> warnings) {
+        Optional<List<String>> warnings,
+        Optional<Source.Freshness> source) {
 
     /**
      * The first or the last line of a streamed result. The lines between them are rows.
@@ -60,7 +61,8 @@ public record QueryResult(
             boolean truncated,
             Optional<Written> written,
             Statistics statistics,
-            Optional<List<String>> warnings) {}
+            Optional<List<String>> warnings,
+            Optional<Source.Freshness> source) {}
 
     /**
      * What a query changed, as one commit.

@@ -57,6 +57,23 @@ public record Source(
     @SchemaName("SourcePeriod")
     public record Period(Instant since, Optional<Instant> until, String reason) {}
 
+    /**
+     * How far an answer from main is behind the graph's source.
+     *
+     * @param state that of the source; also {@code behind} if a release hides its commits
+     * @param position the answer has every transaction before this position of the log. Absent if
+     *     no log continues the graph
+     * @param lagMs how long changes have been missing; 0 while it is fresh, which allows the log to
+     *     be 5 seconds late
+     * @param reason why it is not fresh
+     */
+    @SchemaName("SourceFreshness")
+    public record Freshness(
+            @Constraint(oneOf = {"fresh", "stale", "behind", "paused", "lost"}) String state,
+            Optional<String> position,
+            long lagMs,
+            Optional<String> reason) {}
+
     /** Restricts every table that has the column to the rows with this value. */
     @SchemaName("SourceFilter")
     public record Filter(String column, String value) {}

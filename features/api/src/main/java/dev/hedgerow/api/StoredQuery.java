@@ -69,6 +69,7 @@ public record StoredQuery(
      * @param id names the run, so that it can be cancelled
      * @param waitForVectors whether it first waits, at most for its timeout, until the vectors of
      *     {@code @embed} are computed
+     * @param minSourcePosition as in a query
      */
     public record RunStoredQuery(
             Optional<Map<String, @Nullable Object>> parameters,
@@ -79,12 +80,14 @@ public record StoredQuery(
             @Constraint(min = 1, max = 1_000_000) Optional<Integer> maxRows,
             @Constraint(max = 4096) Optional<String> message,
             @Constraint(min = 1, max = 64) Optional<String> id,
-            Optional<Boolean> waitForVectors) {
+            Optional<Boolean> waitForVectors,
+            Optional<String> minSourcePosition) {
         /** A run on a view, with the server's limits. */
         public static RunStoredQuery of(Map<String, @Nullable Object> parameters, String at) {
             return new RunStoredQuery(
                     Optional.of(parameters),
                     Optional.of(at),
+                    Optional.empty(),
                     Optional.empty(),
                     Optional.empty(),
                     Optional.empty(),

@@ -114,7 +114,7 @@ public final class Core {
         once = new IdempotentExecutor(store, accessTokens, environment);
         signIns = new SignIns(engine.cells().link(), accessTokens);
         locator = new GraphLocator(engine, authorizer, once);
-        staleness = new Staleness(store);
+        staleness = new Staleness(store, engine.queries());
         leased = new LeasedTransactions(environment);
         actions = new Actions(engine, authorizer);
         operationResource = new OperationResource(engine, authorizer, once);

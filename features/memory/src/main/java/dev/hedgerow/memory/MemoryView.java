@@ -63,7 +63,8 @@ record MemoryView(
     List<String> staleness() {
         return memory.core()
                 .staleness()
-                .of(memory.graph(), at, answer("RETURN 1", Map.of()).commit());
+                .of(memory.graph(), at, answer("RETURN 1", Map.of()).commit())
+                .warnings();
     }
 
     /** The first cell of each row. */

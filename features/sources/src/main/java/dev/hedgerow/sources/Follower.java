@@ -3,6 +3,7 @@ package dev.hedgerow.sources;
 import dev.hedgerow.connectors.ChangeLog;
 import dev.hedgerow.connectors.MappedTables;
 import dev.hedgerow.kernel.Clock;
+import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -37,6 +38,7 @@ import java.util.stream.Collectors;
 final class Follower implements Runnable {
     private static final System.Logger LOG = System.getLogger(Follower.class.getName());
     private static final Duration POLL = Duration.ofMillis(200);
+    private static final Duration WISH_CHECK = Duration.ofMillis(20);
     private static final Duration BATCH_MAX = Duration.ofMillis(100);
     private static final Duration MAINTENANCE = Duration.ofSeconds(1);
     private static final Duration CATALOG_CHECK = Duration.ofSeconds(5);
@@ -77,6 +79,11 @@ final class Follower implements Runnable {
     private Instant catalogChecked = Instant.EPOCH;
     private Instant idleCheckpointed = Instant.EPOCH;
     private int failures;
+
+    /** The positions that readers wait for, by graph, as of {@link #wishesRead}. */
+    private final Map<String, Long> wishes = new HashMap<>();
+
+    private Optional<CommitTimestamp> wishesRead = Optional.empty();
 
     Follower(SourceContext context, String slot, BooleanSupplier isWanted) {
         this.context = context;
@@ -190,7 +197,11 @@ final class Follower implements Runnable {
     /** False if a graph has another history, which can be that of a newer server at the address. */
     private boolean batch(ChangeLog log, Continuity continuity) {
         long bytes = 0;
-        Optional<ChangeLog.Entry> next = poll(log, POLL);
+        Optional<ChangeLog.Entry> next = poll(log, WISH_CHECK);
+        for (Deadline idle = clock.deadline(POLL);
+                next.isEmpty() && !idle.passed(clock) && awaited(log.position()).isEmpty(); ) {
+            next = poll(log, WISH_CHECK);
+        }
         for (Deadline full = clock.deadline(BATCH_MAX); next.isPresent(); ) {
             continuity.pass(next.get());
             router.route(next.get());
@@ -212,7 +223,27 @@ final class Follower implements Runnable {
                         subscribers.remove(each.id());
                     }
                 });
+        inParallel(awaited(position), each -> each.grant(position, continuity));
         return busy.stream().noneMatch(Subscriber::hasDiverged);
+    }
+
+    /** The graphs whose readers wait for a position up to this one. */
+    private List<Subscriber> awaited(long position) {
+        CommitTimestamp changed = context.wishes().stamp();
+        if (wishesRead.filter(each -> !changed.isAfter(each)).isEmpty()) {
+            try (var now = context.core().store().snapshot()) {
+                wishes.clear();
+                AwaitedPositions.WISHES
+                        .all(now)
+                        .forEach((graph, wish) -> wishes.put(graph, wish.position()));
+                wishesRead = Optional.of(now.stamp());
+            }
+        }
+        return wishes.entrySet().stream()
+                .filter(each -> each.getValue() <= position)
+                .flatMap(each -> Optional.ofNullable(subscribers.get(each.getKey())).stream())
+                .filter(Subscriber::canGrant)
+                .toList();
     }
 
     /** A transaction that cannot be decoded stays in the log, so only a snapshot gets past it. */

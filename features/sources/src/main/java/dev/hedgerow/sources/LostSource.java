@@ -1,10 +1,11 @@
 package dev.hedgerow.sources;
 
+import dev.hedgerow.api.Source;
 import dev.hedgerow.core.cypher.Staleness;
+import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
-import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
 /**
@@ -21,18 +22,16 @@ final class LostSource implements Staleness.Upstream {
     }
 
     @Override
-    public boolean feeds(Reader reader, GraphId graph) {
-        return SourceStore.lost(reader, graph.value()).isPresent();
-    }
-
-    @Override
-    public Optional<String> lag(Reader reader, GraphId graph) {
+    public Optional<Staleness.Status> status(Reader reader, GraphId graph, CommitTimestamp commit) {
         return SourceStore.lost(reader, graph.value())
                 .map(each ->
-                        "behind the source since %s: %s"
-                                .formatted(
-                                        each.since().truncatedTo(ChronoUnit.SECONDS),
-                                        reason(each)));
+                        new Staleness.Status(
+                                "lost",
+                                Optional.empty(),
+                                Optional.of(
+                                        new Source.Period(
+                                                each.since(), Optional.empty(), reason(each))),
+                                true));
     }
 
     static String reason(SourceStore.Lost lost) {

@@ -54,7 +54,7 @@ final class QueryRefresh {
         }
         due.values()
                 .removeIf(each ->
-                        each.due().isAfter(begun)
+                        each.start().isAfter(begun)
                                 && each.since().plus(settings.limit()).isAfter(begun));
     }
 

@@ -4,6 +4,8 @@ import dev.hedgerow.core.Core;
 import dev.hedgerow.core.event.EventType;
 import dev.hedgerow.core.route.JsonRecords;
 import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.Commit;
+import dev.hedgerow.graph.Graph;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Deadline;
@@ -13,7 +15,6 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Task;
 import dev.hedgerow.operations.Origin;
 import dev.hedgerow.operations.Target;
-import dev.hedgerow.query.Release;
 import dev.hedgerow.query.Releases;
 import dev.hedgerow.sources.SourceStore.Backoff;
 import dev.hedgerow.sources.SourceStore.Period;
@@ -33,6 +34,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The reconciler of all sources. It starts followers, and operations for stale graphs and releases,
@@ -45,6 +48,7 @@ final class Sensor implements AutoCloseable {
     private static final Duration UNUSED = Duration.ofMinutes(1);
     private static final Duration BUSY = Duration.ofMillis(50);
     private static final int PERIODS_MAX = 100;
+    private static final int LOG_PAGE = 100;
 
     /**
      * So that a slow database neither takes all workers nor runs out of replication connections.
@@ -252,9 +256,7 @@ final class Sensor implements AutoCloseable {
                                                 settings,
                                                 new RefreshSource.Request(graph, true),
                                                 release.since(),
-                                                SourceStore.changed(reader, graph)
-                                                        .instant()
-                                                        .plus(settings.quiet()))));
+                                                release.changed().plus(settings.quiet()))));
     }
 
     private Optional<RefreshSource.Request> due(
@@ -281,17 +283,45 @@ final class Sensor implements AutoCloseable {
     }
 
     /**
-     * The release of main, if it lacks a commit of the source. What a user has pinned stays until
-     * the source changes again.
+     * @param since when the release was pinned
+     * @param changed the time of the last commit that it lacks
      */
-    static Optional<Release> outdatedRelease(SourceContext context, Reader reader, String graph) {
-        return Releases.find(reader, context.core().graphs().open(new GraphId(graph)), Branch.MAIN)
-                .filter(release -> {
-                    CommitTimestamp changed = SourceStore.changed(reader, graph);
-                    return !release.commit().isAfter(changed)
-                            && (release.actor().equals(SourceContext.ACTOR)
-                                    || !changed.instant().isBefore(release.since()));
+    record Outdated(Instant since, Instant changed) {}
+
+    /**
+     * The release of main, if it lacks a commit of the source or a merged review. What a user has
+     * pinned stays until there is another one.
+     */
+    static Optional<Outdated> outdatedRelease(SourceContext context, Reader reader, String id) {
+        Graph graph = context.core().graphs().open(new GraphId(id));
+        return Releases.find(reader, graph, Branch.MAIN)
+                .flatMap(release -> {
+                    Predicate<CommitTimestamp> isNews =
+                            commit ->
+                                    release.actor().equals(SourceContext.ACTOR)
+                                            || !commit.instant().isBefore(release.since());
+                    return Optional.of(SourceStore.changed(reader, id))
+                            .filter(changed ->
+                                    !release.commit().isAfter(changed) && isNews.test(changed))
+                            .or(() ->
+                                    log(graph)
+                                            .takeWhile(each ->
+                                                    each.id().isAfter(release.commit())
+                                                            && isNews.test(each.id()))
+                                            .filter(each -> each.provenance().review().isPresent())
+                                            .map(Commit::id)
+                                            .findFirst())
+                            .map(changed -> new Outdated(release.since(), changed.instant()));
                 });
+    }
+
+    /** Of main, newest first. */
+    private static Stream<Commit> log(Graph graph) {
+        return Stream.iterate(
+                        graph.log(Branch.MAIN, Optional.empty(), 1),
+                        page -> !page.isEmpty(),
+                        page -> graph.log(Branch.MAIN, Optional.of(page.getLast().id()), LOG_PAGE))
+                .flatMap(List::stream);
     }
 
     /** Opens, updates or closes the last period. One that outlasts the limit is announced once. */

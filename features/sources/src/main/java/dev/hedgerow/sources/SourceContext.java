@@ -23,6 +23,7 @@ import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.sources.SourceStore.Fault;
 import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Transaction;
 import java.time.Duration;
 import java.time.Instant;
@@ -55,6 +56,7 @@ final class SourceContext {
     private final Authorizer authorizer;
     private final Events events;
     private final Connectors connectors;
+    private final Store.LastModified wishes;
     private final LongAdder commits = new LongAdder();
     private final Semaphore workers = new Semaphore(1);
 
@@ -62,6 +64,7 @@ final class SourceContext {
         this.events = events;
         this.core = core;
         this.authorizer = authorizer;
+        this.wishes = core.store().lastModified(AwaitedPositions.WISHES.range());
         Egress.Databases allowed = core.egress().databases();
         this.connectors =
                 new Connectors(
@@ -87,6 +90,10 @@ final class SourceContext {
 
     Schemas.Expressions expressions() {
         return core.graphs().expressions();
+    }
+
+    Store.LastModified wishes() {
+        return wishes;
     }
 
     Events events() {

@@ -1,14 +1,15 @@
 package dev.hedgerow.sources;
 
 import dev.hedgerow.core.cypher.Staleness;
+import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.sources.SourceStore.Period;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
 /** Since when, and why, a graph is behind its source. */
@@ -19,22 +20,44 @@ record SourceLag(Store store) implements Staleness.Upstream {
     }
 
     @Override
-    public boolean feeds(Reader reader, GraphId graph) {
-        return SourceStore.SETTINGS.find(reader, graph.value()).isPresent();
+    public Optional<Staleness.Status> status(Reader reader, GraphId graph, CommitTimestamp commit) {
+        String id = graph.value();
+        return SourceStore.SETTINGS
+                .find(reader, id)
+                .map(settings -> {
+                    Optional<Period> behind = of(reader, id, settings, store.time());
+                    boolean isLatest = commit.isAfter(SourceStore.changed(reader, id));
+                    long position = isLatest ? position(reader, id) : positionAt(id, commit);
+                    return new Staleness.Status(
+                            behind.isEmpty() ? "fresh" : SourceViews.stateWhileBehind(reader, id),
+                            position == 0
+                                    ? Optional.empty()
+                                    : Optional.of(Rebuild.position(settings, position)),
+                            behind.map(SourceViews::view),
+                            isLatest);
+                });
     }
 
-    @Override
-    public Optional<String> lag(Reader reader, GraphId graph) {
-        return of(
-                        reader,
-                        graph.value(),
-                        SourceStore.require(SourceStore.SETTINGS, reader, graph.value()),
-                        store.time())
-                .map(each ->
-                        "behind the source since %s: %s"
-                                .formatted(
-                                        each.from().truncatedTo(ChronoUnit.SECONDS),
-                                        each.reason()));
+    /** The tables and queries of main have every transaction before it; 0 if that is unknown. */
+    static long position(Reader reader, String graph) {
+        return Math.min(
+                SourceStore.CHECKPOINT
+                        .find(reader, graph)
+                        .map(SourceStore.Checkpoint::position)
+                        .orElse(0L),
+                StaleQueries.of(reader, graph).position().orElse(Long.MAX_VALUE));
+    }
+
+    /** The same as of a commit. */
+    long positionAt(String graph, CommitTimestamp commit) {
+        try (var then = store.snapshot(KeyRange.all(SourceStore.CHECKPOINT.space()), commit)) {
+            return position(then, graph);
+        } catch (HedgerowException e) {
+            if (e.failure() != Failure.HISTORY_GONE) {
+                throw e;
+            }
+            return 0;
+        }
     }
 
     /** Why main lacks changes of its source, or can lack them. */

@@ -639,6 +639,7 @@ public final class SourceStore {
                 .ifPresent(settings -> {
                     settings.slot().ifPresent(slot -> tx.delete(member(slot, graph)));
                     OF_SOURCE.forEach(each -> each.delete(tx, graph));
+                    AwaitedPositions.WISHES.delete(tx, graph);
                 });
     }
 

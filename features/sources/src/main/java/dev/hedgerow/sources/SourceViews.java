@@ -97,6 +97,10 @@ record SourceViews(SourceContext context) {
                 .map(SourceViews::view);
     }
 
+    static String stateWhileBehind(Reader now, String id) {
+        return ResponseFormats.word(state(now, id, true));
+    }
+
     private static State state(Reader now, String id, boolean isBehind) {
         if (SourceStore.PAUSE.find(now, id).isPresent()) {
             return State.PAUSED;
@@ -168,7 +172,7 @@ record SourceViews(SourceContext context) {
                 fault.rows());
     }
 
-    private static Source.Period view(Period period) {
+    static Source.Period view(Period period) {
         return new Source.Period(
                 ResponseFormats.time(period.from()),
                 period.to().map(ResponseFormats::time),

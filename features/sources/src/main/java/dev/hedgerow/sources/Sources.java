@@ -47,6 +47,7 @@ public final class Sources implements Feature {
                         context, core.branches(), reviews.reviews(), reviews.checks(), promotions);
         core.staleness().add(new SourceLag(core.store()));
         core.staleness().add(new LostSource());
+        core.staleness().awaitWith(new AwaitedPositions(context));
         core.schemas().managed().declareWith(Sources::declared);
         clones = new Clones(core, reviews, isManaged);
         core.catalog().onSourceLag(new SourceViews(context)::behind);

@@ -27,8 +27,13 @@ record StaleQueries(Map<String, Mark> marks, CommitTimestamp changed) {
      * @param position the graph has the query's rows for all changes before it
      * @param since the first change that it lacks
      * @param due when the quiet period ends
+     * @param isAwaited whether a reader waits, so that there is no quiet period
      */
-    record Mark(long stamp, long position, Instant since, Instant due) {}
+    record Mark(long stamp, long position, Instant since, Instant due, boolean isAwaited) {
+        Instant start() {
+            return isAwaited ? since : due;
+        }
+    }
 
     static StaleQueries of(Reader reader, String graph) {
         return SourceStore.QUERIES.find(reader, graph).orElse(NONE);
@@ -44,7 +49,7 @@ record StaleQueries(Map<String, Mark> marks, CommitTimestamp changed) {
     }
 
     Optional<Instant> due() {
-        return marks.values().stream().map(Mark::due).min(Comparator.naturalOrder());
+        return marks.values().stream().map(Mark::start).min(Comparator.naturalOrder());
     }
 
     static void mark(
@@ -59,14 +64,29 @@ record StaleQueries(Map<String, Mark> marks, CommitTimestamp changed) {
         }
         StaleQueries before = of(tx, graph);
         var marks = new TreeMap<>(before.marks);
-        var mark = new Mark(tx.stamp().value(), position, now, now.plus(quiet));
+        var mark = new Mark(tx.stamp().value(), position, now, now.plus(quiet), false);
         queries.forEach(each ->
                 marks.merge(
                         each,
                         mark,
                         (old, _) ->
-                                new Mark(mark.stamp(), old.position(), old.since(), mark.due())));
+                                new Mark(
+                                        mark.stamp(),
+                                        old.position(),
+                                        old.since(),
+                                        mark.due(),
+                                        old.isAwaited())));
         SourceStore.QUERIES.put(tx, graph, new StaleQueries(marks, before.changed));
+    }
+
+    /** With the marks that lack a change before a position as awaited. */
+    StaleQueries awaiting(long position) {
+        var next = new TreeMap<>(marks);
+        next.replaceAll((_, each) ->
+                each.position() < position
+                        ? new Mark(each.stamp(), each.position(), each.since(), each.due(), true)
+                        : each);
+        return new StaleQueries(next, changed);
     }
 
     /**
@@ -91,7 +111,12 @@ record StaleQueries(Map<String, Mark> marks, CommitTimestamp changed) {
                                 now.stamp() == old.stamp()
                                         ? null
                                         : now.since().isBefore(begun)
-                                                ? new Mark(now.stamp(), position, begun, now.due())
+                                                ? new Mark(
+                                                        now.stamp(),
+                                                        position,
+                                                        begun,
+                                                        now.due(),
+                                                        false)
                                                 : now));
         SourceStore.QUERIES.put(tx, graph, new StaleQueries(marks, changed.orElse(before.changed)));
     }

@@ -189,11 +189,11 @@ final class Subscriber {
      */
     void notice(long commit, String table, boolean canBeOwn) {
         if (isNews(commit)) {
-            batchStart = Math.min(batchStart, commit);
             for (TableMap query : mapping.queries()) {
                 if (query.reads().stream()
                         .anyMatch(each ->
                                 each.table().equals(table) && (canBeOwn || each.allRows()))) {
+                    batchStart = Math.min(batchStart, commit);
                     stale.add(query.table());
                 }
             }
@@ -351,6 +351,23 @@ final class Subscriber {
                             .transact(
                                     tx -> advance(tx, position, continuity, checkpoint.changed()));
         }
+    }
+
+    boolean canGrant() {
+        return isProven && until == Long.MAX_VALUE;
+    }
+
+    /** Stores the checkpoint for which a reader waits. */
+    void grant(long reached, Continuity continuity) {
+        checkpoint =
+                context.core()
+                        .store()
+                        .transact(tx -> {
+                            AwaitedPositions.WISHES.delete(tx, id);
+                            return reached > checkpoint.position()
+                                    ? advance(tx, reached, continuity, checkpoint.changed())
+                                    : checkpoint;
+                        });
     }
 
     private Checkpoint advance(

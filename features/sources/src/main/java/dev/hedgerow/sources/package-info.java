@@ -4,7 +4,8 @@
  * <p>{@code Rebuild} loads a snapshot on a branch, checks it and merges it. For a followed source,
  * the {@code Follower} of its <em>feed</em>, which all graphs of one database share, then commits
  * whole transactions of the log. Whatever the log cannot express raises the source's
- * <em>demand</em>, and the {@code Sensor} starts another rebuild. A change of a table that a query reads leaves a mark ({@code StaleQueries}), and a {@code QueryRefresh} runs that query again.
+ * <em>demand</em>, and the {@code Sensor} starts another rebuild. A change of a table that a query
+ * reads leaves a mark ({@code StaleQueries}), and a {@code QueryRefresh} runs that query again.
  *
  * <ol>
  *   <li>The checkpoint is written in the transaction of the commit on main, by compare-and-set. So

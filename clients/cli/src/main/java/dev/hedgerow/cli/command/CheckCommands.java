@@ -118,6 +118,7 @@ public final class CheckCommands {
                         Optional.of(ROWS_SHOWN),
                         Optional.empty(),
                         Optional.empty(),
+                        Optional.empty(),
                         Optional.empty());
         try {
             QueryResult result = graph.storedQueries().run(name, run);

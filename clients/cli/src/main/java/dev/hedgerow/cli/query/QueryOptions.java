@@ -31,6 +31,9 @@ public final class QueryOptions {
     @Option(names = "--min-commit", paramLabel = "COMMIT")
     private Optional<String> minCommit = Optional.empty();
 
+    @Option(names = "--min-source-position", paramLabel = "LSN")
+    private Optional<String> minSourcePosition = Optional.empty();
+
     @Option(names = "--timeout", paramLabel = "DURATION")
     private Optional<String> timeout = Optional.empty();
 
@@ -56,6 +59,7 @@ public final class QueryOptions {
         Query.Builder builder = Query.builder(text).parameters(Arguments.values(parameters));
         address.at().ifPresent(builder::at);
         minCommit.ifPresent(builder::minCommit);
+        minSourcePosition.ifPresent(builder::minSourcePosition);
         Arguments.milliseconds(timeout).map(Duration::ofMillis).ifPresent(builder::timeout);
         runner.maxRows(maxRows).ifPresent(builder::maxRows);
         message.ifPresent(builder::message);
@@ -69,8 +73,10 @@ public final class QueryOptions {
             Optional<String> name,
             GraphAddress address,
             QueryRunner runner) {
-        if (merge.isPresent()) {
-            throw UsageErrors.of("--merge applies only to Cypher queries");
+        if (merge.isPresent() || minSourcePosition.isPresent()) {
+            throw UsageErrors.of(
+                    (merge.isPresent() ? "--merge" : "--min-source-position")
+                            + " applies only to Cypher queries");
         }
         return new StoredQuery.RunGq(
                 file,

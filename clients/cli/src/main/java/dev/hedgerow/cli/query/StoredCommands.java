@@ -140,7 +140,9 @@ public final class StoredCommands {
                     Optional<String> message,
             @Option(names = "--timeout", paramLabel = "DURATION") Optional<String> timeout,
             @Option(names = "--max-rows", paramLabel = "N") Optional<Integer> maxRows,
-            @Option(names = "--wait") boolean waitForVectors)
+            @Option(names = "--wait") boolean waitForVectors,
+            @Option(names = "--min-source-position", paramLabel = "LSN")
+                    Optional<String> minSourcePosition)
             throws IOException {
         var runner = new QueryRunner(session, format);
         var run =
@@ -153,7 +155,8 @@ public final class StoredCommands {
                         runner.maxRows(maxRows),
                         message,
                         Optional.of(runner.id()),
-                        Optional.of(waitForVectors));
+                        Optional.of(waitForVectors),
+                        minSourcePosition);
         StoredQueries stored = stored(address);
         return runner.run(() -> stored.run(name, run), () -> stored.rows(name, run));
     }

@@ -20,6 +20,7 @@ import dev.hedgerow.core.route.Reply;
 import dev.hedgerow.core.route.ResponseFormats;
 import dev.hedgerow.core.route.Route;
 import dev.hedgerow.core.route.RunningRequest;
+import dev.hedgerow.cypher.Cancellation;
 import dev.hedgerow.cypher.ValueSizes;
 import dev.hedgerow.database.host.CheckedTransaction;
 import dev.hedgerow.database.host.CheckedTransaction.Settings;
@@ -112,7 +113,8 @@ public final class CypherResource {
             boolean isStored,
             boolean staysOnBranch,
             Optional<String> message,
-            boolean waitsForVectors) {}
+            boolean waitsForVectors,
+            Optional<String> minSourcePosition) {}
 
     private Reply query(Call call, QueryInGraph request) {
         var form = CellViews.Form.of(request.form());
@@ -142,7 +144,8 @@ public final class CypherResource {
                         false,
                         body.stayOnBranch().orElse(false),
                         body.message(),
-                        body.waitForVectors().orElse(false)));
+                        body.waitForVectors().orElse(false),
+                        body.minSourcePosition()));
     }
 
     /** Rows that are sent while the query runs have no limit unless the request has one. */
@@ -174,6 +177,8 @@ public final class CypherResource {
         long begun = clock.nanos();
         Principal runner = execution.runner();
         ViewAddress at = ViewAddress.parse(execution.at());
+        Optional<String> reached =
+                execution.minSourcePosition().map(position -> awaitSource(execution, at, position));
         if (execution.waitsForVectors()) {
             awaitVectors(open(runner, execution.graph()), at, execution.query());
         }
@@ -194,7 +199,7 @@ public final class CypherResource {
                         new QueryViews(
                                 graph.entry().name(),
                                 execution.at(),
-                                staleness.of(graph, at, commit),
+                                staleness.of(graph, at, commit).at(reached),
                                 form,
                                 () -> GraphSettings.captions(engine.store(), graph.id()),
                                 () -> (clock.nanos() - begun) / 1e6);
@@ -276,6 +281,21 @@ public final class CypherResource {
 
     private Graph open(Principal principal, String graph) {
         return authorizer.graph(principal, Privilege.READ, QUERY, graph);
+    }
+
+    private String awaitSource(Execution execution, ViewAddress at, String position) {
+        var cancellation = new Cancellation();
+        Graph graph = open(execution.runner(), execution.graph());
+        return RunningRequest.current()
+                .whenAbandoned(
+                        cancellation::request,
+                        () ->
+                                staleness.await(
+                                        graph,
+                                        at,
+                                        position,
+                                        execution.query().limits().timeout(),
+                                        cancellation));
     }
 
     /** Waits until the texts that a query would read now have their computed vectors. */

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 record QueryViews(
         String graph,
         String at,
-        List<String> behind,
+        Staleness.Report behind,
         CellViews.Form form,
         Supplier<Map<String, String>> captions,
         DoubleSupplier elapsed) {
@@ -54,7 +54,8 @@ record QueryViews(
                 answer.truncated(),
                 summary.written(),
                 summary.statistics(),
-                summary.warnings());
+                summary.warnings(),
+                summary.source());
     }
 
     /** Sends a buffered result in the form of a stream. */
@@ -108,7 +109,8 @@ record QueryViews(
                                 new QueryResult.Written(
                                         GraphViews.counts(commit.counts()), commit.replayed())),
                 statistics(answer.rows().size(), answer.milliseconds()),
-                warnings(answer.warnings()));
+                warnings(answer.warnings()),
+                behind.source());
     }
 
     QueryResult.Summary summary(QueryStream stream, QueryStream.Summary end) {
@@ -116,15 +118,16 @@ record QueryViews(
                 end.truncated(),
                 Optional.empty(),
                 statistics(end.rows(), end.milliseconds()),
-                warnings(stream.warnings()));
+                warnings(stream.warnings()),
+                behind.source());
     }
 
     private Optional<List<String>> warnings(List<Notification> warnings) {
-        return behind.isEmpty() && warnings.isEmpty()
+        return behind.warnings().isEmpty() && warnings.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
                         Stream.concat(
-                                        behind.stream(),
+                                        behind.warnings().stream(),
                                         warnings.stream()
                                                 .map(each ->
                                                         "%d:%d: %s"

@@ -71,8 +71,8 @@ public final class SearchResource {
                         engine.past(graph, at),
                         wanted,
                         call.principal().account());
-        RowSearch.RankedHits ranking =
-                found.withWarnings(staleness.of(graph, at, found.version().commit()));
+        Staleness.Report behind = staleness.of(graph, at, found.version().commit());
+        RowSearch.RankedHits ranking = found.withWarnings(behind.warnings());
         var cells =
                 new CellViews(
                         ranking.version(),
@@ -85,7 +85,8 @@ public final class SearchResource {
                 ranking.version().commit().toString(),
                 CellViews.computed(ranking.hits().size(), i -> hit(ranking.hits().get(i), cells)),
                 ranking.missingVectors(),
-                ranking.warnings());
+                ranking.warnings(),
+                behind.source());
     }
 
     private static FindResult.Hit hit(RowSearch.Hit hit, CellViews cells) {
@@ -175,7 +176,8 @@ public final class SearchResource {
                                 found.nodes().stream().map(node -> RowViews.node(node, safe)),
                                 found.edges().stream().map(edge -> RowViews.edge(edge, safe)))
                         .toList(),
-                found.next().map(SearchResource::position));
+                found.next().map(SearchResource::position),
+                staleness.of(graph, at, found.commit()).source());
     }
 
     private static Map<String, @Nullable Object> position(EntityKey last) {

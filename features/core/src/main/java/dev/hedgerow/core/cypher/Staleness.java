@@ -2,6 +2,9 @@ package dev.hedgerow.core.cypher;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.hedgerow.api.Source;
+import dev.hedgerow.core.route.Call;
+import dev.hedgerow.cypher.Cancellation;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.ViewAddress;
@@ -9,15 +12,19 @@ import dev.hedgerow.kernel.CacheBudget;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.query.Queries;
 import dev.hedgerow.query.Release;
 import dev.hedgerow.query.Releases;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.stream.Stream;
 
 /**
  * Why the result of a query is behind its branch or its source. Most branches have neither a
@@ -26,6 +33,10 @@ import java.util.stream.Stream;
 public final class Staleness {
     private static final long GRAPHS_MAX = CacheBudget.FRESHNESS.entries(250);
 
+    private static final String PINNED = "a release is pinned, and there are newer commits";
+
+    private record Released(GraphId graph, CommitTimestamp commit) {}
+
     private record Head(GraphId graph, String branch) {}
 
     /** What feeds the branch main of some graphs. */
@@ -33,13 +44,49 @@ public final class Staleness {
         /** The rows that change when a graph gets one. */
         KeyRange catalog();
 
-        boolean feeds(Reader reader, GraphId graph);
+        /** For a result that contains this commit; empty for a graph that it does not feed. */
+        Optional<Status> status(Reader reader, GraphId graph, CommitTimestamp commit);
+    }
 
-        /** The warning for a graph that it feeds; empty if that is fresh. */
-        Optional<String> lag(Reader reader, GraphId graph);
+    /**
+     * @param position as in {@link Source.Freshness}
+     * @param isLatest whether the result has the upstream's last commit
+     */
+    public record Status(
+            String state,
+            Optional<String> position,
+            Optional<Source.Period> behind,
+            boolean isLatest) {}
+
+    /** Waits for the log of a source. */
+    @FunctionalInterface
+    public interface Positions {
+        /**
+         * Returns the position that readers of main have reached.
+         *
+         * @throws HedgerowException BEHIND after the timeout
+         */
+        String await(Graph graph, String position, Duration timeout, Cancellation cancellation);
+    }
+
+    /** What a result says about its freshness. */
+    public record Report(List<String> warnings, Optional<Source.Freshness> source) {
+        static final Report NONE = new Report(List.of(), Optional.empty());
+
+        /** With a position that the result is known to have. */
+        Report at(Optional<String> position) {
+            return position.isEmpty()
+                    ? this
+                    : new Report(
+                            warnings,
+                            source.map(each ->
+                                    new Source.Freshness(
+                                            each.state(), position, each.lagMs(), each.reason())));
+        }
     }
 
     private final Store store;
+    private final Queries queries;
     private final List<Upstream> upstreams = new CopyOnWriteArrayList<>();
     private final List<Store.LastModified> catalogs = new CopyOnWriteArrayList<>();
 
@@ -47,8 +94,15 @@ public final class Staleness {
     private final Cache<Head, CommitTimestamp> plain =
             Caffeine.newBuilder().maximumSize(GRAPHS_MAX).executor(Runnable::run).build();
 
-    public Staleness(Store store) {
+    /** The time of the first commit that a release hides. */
+    private final Cache<Released, Instant> hiddenSince =
+            Caffeine.newBuilder().maximumSize(GRAPHS_MAX).executor(Runnable::run).build();
+
+    private volatile Optional<Positions> positions = Optional.empty();
+
+    public Staleness(Store store, Queries queries) {
         this.store = store;
+        this.queries = queries;
         catalogs.add(store.lastModified(Releases.keys()));
     }
 
@@ -58,41 +112,99 @@ public final class Staleness {
         catalogs.add(store.lastModified(upstream.catalog()));
     }
 
-    /** The warnings for a result that contains this commit. */
-    public List<String> of(Graph graph, ViewAddress at, CommitTimestamp commit) {
+    /** Sets who waits for positions, before the server serves. */
+    public void awaitWith(Positions waiter) {
+        positions = Optional.of(waiter);
+    }
+
+    /** As {@link Positions#await}. */
+    public String await(
+            Graph graph,
+            ViewAddress at,
+            String position,
+            Duration timeout,
+            Cancellation cancellation) {
+        if (!at.equals(ViewAddress.MAIN)) {
+            throw Call.invalid(
+                    "A query with 'minSourcePosition' must read main, which the source feeds, got '%.100s'"
+                            .formatted(at));
+        }
+        return positions.orElseThrow().await(graph, position, timeout, cancellation);
+    }
+
+    /** For a result that contains this commit. */
+    public Report of(Graph graph, ViewAddress at, CommitTimestamp commit) {
         if (!(at instanceof ViewAddress.Head(String branch))) {
-            return List.of();
+            return Report.NONE;
         }
         var head = new Head(graph.id(), branch);
         CommitTimestamp seen = plain.getIfPresent(head);
         if (seen != null && catalogs.stream().noneMatch(each -> each.stamp().isAfter(seen))) {
-            return List.of();
+            return Report.NONE;
         }
         try (var now = store.snapshot()) {
             Optional<Release> release = Releases.find(now, graph, branch);
-            List<Upstream> feeding =
+            Optional<Status> status =
                     upstreams.stream()
-                            .filter(each ->
-                                    branch.equals(Branch.MAIN) && each.feeds(now, graph.id()))
-                            .toList();
-            if (release.isEmpty() && feeding.isEmpty()) {
+                            .filter(_ -> branch.equals(Branch.MAIN))
+                            .flatMap(each -> each.status(now, graph.id(), commit).stream())
+                            .findFirst();
+            if (release.isEmpty() && status.isEmpty()) {
                 plain.put(head, now.stamp());
             }
-            return Stream.concat(
-                            release
-                                    .filter(each ->
-                                            each.commit().equals(commit)
-                                                    && graph.head(branch).isAfter(commit))
-                                    .map(_ ->
-                                            "behind %s: a release is pinned, and there are newer commits"
-                                                    .formatted(branch))
-                                    .stream(),
-                            feeding.stream().flatMap(each -> each.lag(now, graph.id()).stream()))
-                    .toList();
+            boolean isHidden =
+                    release.filter(each ->
+                                    each.commit().equals(commit)
+                                            && graph.head(branch).isAfter(commit))
+                            .isPresent();
+            var warnings = new ArrayList<String>();
+            if (isHidden) {
+                warnings.add("behind %s: %s".formatted(branch, PINNED));
+            }
+            status.flatMap(Status::behind)
+                    .ifPresent(each ->
+                            warnings.add(
+                                    "behind the source since %s: %s"
+                                            .formatted(
+                                                    each.since().truncatedTo(ChronoUnit.SECONDS),
+                                                    each.reason())));
+            return new Report(
+                    warnings,
+                    status.map(each -> freshness(isHidden ? released(each, graph, commit) : each)));
         } catch (HedgerowException e) {
             // the query has its result, and can have committed
-            return List.of(
-                    "perhaps behind: the freshness is unknown (%s)".formatted(e.failure().code()));
+            return new Report(
+                    List.of(
+                            "perhaps behind: the freshness is unknown (%s)"
+                                    .formatted(e.failure().code())),
+                    Optional.empty());
         }
+    }
+
+    private Status released(Status ofMain, Graph graph, CommitTimestamp release) {
+        if (ofMain.isLatest() || ofMain.behind().isPresent()) {
+            return ofMain;
+        }
+        Instant since =
+                hiddenSince.get(
+                        new Released(graph.id(), release),
+                        _ -> store.time().minus(queries.freshness(graph, Branch.MAIN).lag()));
+        return new Status(
+                "behind",
+                ofMain.position(),
+                Optional.of(new Source.Period(since, Optional.empty(), PINNED)),
+                false);
+    }
+
+    private Source.Freshness freshness(Status status) {
+        return new Source.Freshness(
+                status.state(),
+                status.position(),
+                status.behind()
+                        .map(each ->
+                                Math.max(
+                                        0, Duration.between(each.since(), store.time()).toMillis()))
+                        .orElse(0L),
+                status.behind().map(Source.Period::reason));
     }
 }

@@ -152,11 +152,12 @@ public final class TransactionResource {
                         .whenAbandoned(
                                 () -> leased.cancel(key),
                                 () -> leased.run(key, body.number(), query));
+        String branch = TransactionHandle.parse(request.transaction()).branch();
         var views =
                 new QueryViews(
                         graph.entry().name(),
-                        TransactionHandle.parse(request.transaction()).branch(),
-                        List.of(),
+                        branch,
+                        core.staleness().of(graph, new ViewAddress.Head(branch), answer.commit()),
                         form,
                         () -> GraphSettings.captions(core.store(), graph.id()),
                         () -> (clock.nanos() - begun) / 1e6);

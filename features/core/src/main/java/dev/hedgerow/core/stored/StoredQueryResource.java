@@ -243,7 +243,8 @@ public final class StoredQueryResource {
                         body.maxRows(),
                         body.message(),
                         body.id(),
-                        body.waitForVectors()));
+                        body.waitForVectors(),
+                        Optional.empty()));
     }
 
     /** Only a mutation may write, whatever its text is: clients trust the kind. */
@@ -277,7 +278,8 @@ public final class StoredQueryResource {
                                 .or(() ->
                                         Optional.of(
                                                 "Run the query '%.100s'".formatted(query.name()))),
-                        run.waitForVectors().orElse(false));
+                        run.waitForVectors().orElse(false),
+                        run.minSourcePosition());
         return core.cypher().execute(call, form, request);
     }
 

@@ -5,13 +5,13 @@ import dev.hedgerow.core.Core;
 import dev.hedgerow.core.cypher.Staleness;
 import dev.hedgerow.database.host.GraphPart;
 import dev.hedgerow.graph.Graph.CatalogEntry;
+import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.operations.State;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Tuple;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -103,20 +103,17 @@ record ClonePart(Core core) implements GraphPart, GraphPart.State, Staleness.Ups
 
     /** Only a replica that is behind counts, so that the queries of the others read nothing. */
     @Override
-    public boolean feeds(Reader reader, GraphId graph) {
-        return lag(reader, graph).isPresent();
-    }
-
-    @Override
-    public Optional<String> lag(Reader reader, GraphId graph) {
+    public Optional<Staleness.Status> status(Reader reader, GraphId graph, CommitTimestamp commit) {
         return Clone.ALL
                 .find(reader, graph.value())
-                .flatMap(ClonePart::behind)
-                .map(each ->
-                        "behind the source since %s: %s"
-                                .formatted(
-                                        each.since().truncatedTo(ChronoUnit.SECONDS),
-                                        each.reason()));
+                .flatMap(clone ->
+                        behind(clone)
+                                .map(each ->
+                                        new Staleness.Status(
+                                                clone.paused().isPresent() ? "paused" : "behind",
+                                                Optional.empty(),
+                                                Optional.of(each),
+                                                true)));
     }
 
     static Optional<Source.Period> behind(Clone clone) {

@@ -3,6 +3,7 @@ package dev.hedgerow.bolt.session;
 import dev.hedgerow.bolt.session.Session.Context;
 import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.cypher.Databases.Database;
+import dev.hedgerow.core.cypher.Staleness;
 import dev.hedgerow.cypher.Cancellation;
 import dev.hedgerow.cypher.PreparedQuery;
 import dev.hedgerow.cypher.ValueSizes;
@@ -16,6 +17,7 @@ import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Reason;
+import dev.hedgerow.query.QueryRequest;
 import dev.hedgerow.query.QueryStream;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -136,6 +138,7 @@ final class LocalTransaction implements OpenTransaction {
                         start.timeout()
                                 .filter(timeout -> timeout.compareTo(TIMEOUT_MAX) < 0)
                                 .orElse(TIMEOUT_MAX));
+        awaitSource();
         this.transaction =
                 context.core()
                         .databases()
@@ -145,6 +148,22 @@ final class LocalTransaction implements OpenTransaction {
                                 database,
                                 start.settings(),
                                 start.metadata());
+    }
+
+    private void awaitSource() {
+        Object position = start.metadata().get("minSourcePosition");
+        if (position != null) {
+            Duration timeout = start.timeout().orElse(QueryRequest.Limits.INTERACTIVE.timeout());
+            var _ =
+                    context.core()
+                            .staleness()
+                            .await(
+                                    database.graph(),
+                                    database.at(),
+                                    position.toString(),
+                                    timeout,
+                                    start.settings().cancellation());
+        }
     }
 
     @Override
@@ -427,19 +446,14 @@ final class LocalTransaction implements OpenTransaction {
                         stream.isProfiled() ? "profile" : "plan", Summaries.plan(summary.plan()));
             }
         }
+        Staleness.Report behind =
+                context.core().staleness().of(database.graph(), database.at(), stream.commit());
+        behind.source().ifPresent(each -> metadata.put("source", Summaries.source(each)));
         List<Map<String, Object>> warnings =
                 start.hidesWarnings()
                         ? List.of()
                         : Stream.concat(
-                                        context
-                                                .core()
-                                                .staleness()
-                                                .of(
-                                                        database.graph(),
-                                                        database.at(),
-                                                        stream.commit())
-                                                .stream()
-                                                .map(Summaries::behind),
+                                        behind.warnings().stream().map(Summaries::behind),
                                         stream.warnings().stream()
                                                 .map(each ->
                                                         Summaries.notification(

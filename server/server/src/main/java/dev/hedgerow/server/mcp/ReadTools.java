@@ -208,7 +208,7 @@ final class ReadTools {
         List<Object> shown = AnswerSize.fitting(rows);
         boolean truncated =
                 Boolean.TRUE.equals(result.get("truncated")) || shown.size() < rows.size();
-        var content = fields(result, "graph", "commit", "warnings");
+        var content = fields(result, "graph", "commit", "warnings", "source");
         content.put(
                 "columns",
                 list(result, "columns").stream()
@@ -241,7 +241,7 @@ final class ReadTools {
                         new SearchInGraph(call.graph(), ValueForm.PLAIN, body));
         List<?> hits = list(result, "hits").stream().map(each -> hit((Map<?, ?>) each)).toList();
         List<Object> shown = AnswerSize.fitting(hits);
-        var content = fields(result, "graph", "commit", "warnings");
+        var content = fields(result, "graph", "commit", "warnings", "source");
         content.put("hits", shown);
         content.put("missing_vectors", result.getOrDefault("missingVectors", 0));
         if (shown.size() < hits.size()) {

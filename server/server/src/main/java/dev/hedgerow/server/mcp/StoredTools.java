@@ -111,6 +111,7 @@ final class StoredTools {
                         Optional.of(call.number("max_rows", ReadTools.ROWS)),
                         call.optional("message"),
                         call.caller().queryId(),
+                        Optional.empty(),
                         Optional.empty());
         Map<String, Object> result =
                 call.send(

@@ -183,7 +183,7 @@ final class WriteTools {
         Map<String, Object> result = ReadTools.run(call, query);
         var content =
                 ReadTools.list(result, "columns").isEmpty()
-                        ? ReadTools.fields(result, "graph", "commit", "warnings")
+                        ? ReadTools.fields(result, "graph", "commit", "warnings", "source")
                         : ReadTools.rows(
                                 result,
                                 _ ->

@@ -3676,6 +3676,7 @@ components:
         commit: {type: string}
         rows: {type: array, items: {$ref: "#/components/schemas/FoundRow"}, description: "Either nodes or relationships"}
         next: {type: object, additionalProperties: {}, description: "The position of the next page. Absent on the last page."}
+        source: {$ref: "#/components/schemas/SourceFreshness"}
     FoundRow:
       description: "A node, which has a type, a key and an id, or a relationship, which has its type as `edge` and the keys of its ends."
       type: object
@@ -4717,6 +4718,7 @@ components:
         id: {type: string, minLength: 1, maxLength: 64, description: "Names the query, so that it can be cancelled"}
         waitForVectors: {type: boolean, description: "Whether the query first waits, at most for its timeout, until the vectors of `@embed` are computed"}
         stayOnBranch: {type: boolean, description: "Whether a query is rejected that creates, merges, reverts or deletes branches, or changes tags, graphs or users"}
+        minSourcePosition: {type: string, description: "A position in the log of the graph's PostgreSQL source, such as `0/16B3748`. The query first waits until main has it, and fails with `behind` after its timeout"}
       additionalProperties: false
     QueryCheck:
       description: "What a query would return and need, found without running it."
@@ -4766,6 +4768,7 @@ components:
         written: {$ref: "#/components/schemas/QueryWrites", description: "The changes of a query that changed the graph, as one commit"}
         statistics: {$ref: "#/components/schemas/Statistics"}
         warnings: {type: array, items: {type: string}, description: "Why the result is behind its branch or source, names that an open graph lacks, and what the schema of a typed graph makes impossible"}
+        source: {$ref: "#/components/schemas/SourceFreshness"}
     QuerySummary:
       description: "The last line of a streamed result."
       type: object
@@ -4775,6 +4778,7 @@ components:
         written: {$ref: "#/components/schemas/QueryWrites"}
         statistics: {$ref: "#/components/schemas/Statistics"}
         warnings: {type: array, items: {type: string}, description: "Why the result is behind its branch or source, names that an open graph lacks, and what the schema of a typed graph makes impossible"}
+        source: {$ref: "#/components/schemas/SourceFreshness"}
     QueryWrites:
       description: "What a query changed, as one commit."
       type: object
@@ -5230,6 +5234,7 @@ components:
         message: {type: string, maxLength: 4096, description: "The message of the commit of a mutation"}
         id: {type: string, minLength: 1, maxLength: 64, description: "Names the run, so that it can be cancelled"}
         waitForVectors: {type: boolean, description: "Whether it first waits, at most for its timeout, until the vectors of `@embed` are computed"}
+        minSourcePosition: {type: string, description: "As in a query"}
       additionalProperties: false
     RunningQueries:
       description: "The open transactions, the oldest first. A query outside a session is one."
@@ -5378,6 +5383,7 @@ components:
         hits: {type: array, items: {$ref: "#/components/schemas/SearchHit"}}
         missingVectors: {type: integer, description: "Rows whose vector is not computed yet. Only their words can find them."}
         warnings: {type: array, items: {type: string}, description: "Name the indexes that are missing or could not be searched"}
+        source: {$ref: "#/components/schemas/SourceFreshness"}
     Self:
       description: "The caller and its permissions."
       type: object
@@ -5500,6 +5506,15 @@ components:
         column: {type: string}
         value: {type: string}
       additionalProperties: false
+    SourceFreshness:
+      description: "How far an answer from main is behind the graph's source."
+      type: object
+      required: [state, lagMs]
+      properties:
+        state: {type: string, enum: [fresh, stale, behind, paused, lost], description: "That of the source; also `behind` if a release hides its commits"}
+        position: {type: string, description: "The answer has every transaction before this position of the log. Absent if no log continues the graph"}
+        lagMs: {type: integer, description: "How long changes have been missing; 0 while it is fresh, which allows the log to be 5 seconds late"}
+        reason: {type: string, description: "Why it is not fresh"}
     SourceLog:
       description: "The change log of a followed source."
       type: object

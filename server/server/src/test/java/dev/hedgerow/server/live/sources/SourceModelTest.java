@@ -152,6 +152,10 @@ class SourceModelTest extends PostgresFixture {
             follow("t" + tenant, Map.of("mapping", mapping, "where", where("org", tenant)))
                     .editSchema("node Land", "node Note {}\nedge About: Note -> Person\nnode Land");
         }
+        for (int round = 0; round < Scale.of(100); round++) {
+            write();
+            readOwnWrites();
+        }
         happen(Event.COPY);
         var deck = new ArrayList<Event>();
         for (int round = 0; round < Scale.of(100); round++) {
@@ -263,6 +267,27 @@ class SourceModelTest extends PostgresFixture {
         if (isUnseen) {
             write();
             server = server();
+        }
+    }
+
+    /** The first answer at the position of the last write is right. */
+    private void readOwnWrites() {
+        String position = sql("SELECT pg_current_wal_lsn()").getFirst();
+        for (int tenant : TENANTS) {
+            FedGraph graph = graph(tenant);
+            graph.post(
+                    "/query",
+                    Map.of(
+                            "cypher",
+                            "RETURN 1",
+                            "minSourcePosition",
+                            position,
+                            "timeoutMs",
+                            60_000));
+            QUERIES.forEach((cypher, select) ->
+                    assertThat(graph.rows(cypher))
+                            .as("%s", trace)
+                            .isEqualTo(sql(select.formatted(tenant))));
         }
     }
 

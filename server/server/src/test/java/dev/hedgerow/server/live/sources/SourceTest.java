@@ -97,7 +97,14 @@ class SourceTest {
 
         assertThat(change(graph, "1,11\n,12\n3\n").failure()).contains("padShortRows");
         graph.file("_import.json", "{\"skipBadRows\": true, \"padShortRow\": true}");
-        graph.act("resume").await(() -> graph.source().at("/failure/detail").asString("").matches("_import.json must .*padShortRow'.*"), true);
+        graph.act("resume")
+                .await(
+                        () ->
+                                graph.source()
+                                        .at("/failure/detail")
+                                        .asString("")
+                                        .matches("_import.json must .*padShortRow'.*"),
+                        true);
         graph.file(
                 "_import.json",
                 "{\"skipBadRows\": true, \"padShortRows\": true, \"nulls\": [\"Infinity\"]}");
