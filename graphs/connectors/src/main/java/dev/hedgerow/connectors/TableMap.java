@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -248,7 +249,9 @@ public record TableMap(
     }
 
     /** With its two queries exchanged, so that a rollback of the database is followed too. */
-    public TableMap withNextQuery() {
+    public TableMap withNextQuery(Map<String, String> renames) {
+        var all = new TreeMap<>(renames);
+        all.putAll(renamedColumns);
         return new TableMap(
                 table,
                 nextQuery,
@@ -261,7 +264,7 @@ public record TableMap(
                 shared,
                 parent,
                 renamedTo,
-                renamedColumns,
+                all,
                 query,
                 reads);
     }

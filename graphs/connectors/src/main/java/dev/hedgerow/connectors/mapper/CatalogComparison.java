@@ -139,7 +139,7 @@ public final class CatalogComparison {
                                             : e.violations().getFirst().place()
                                                     + ": "
                                                     + e.violations().getFirst().problem()),
-                            "correct its type, or its expression, whose variables are the columns of the row"));
+                            "correct its type or its expression, whose variables are the columns of the row. If a column was renamed, declare that in 'renamedColumns'"));
             return table;
         }
     }

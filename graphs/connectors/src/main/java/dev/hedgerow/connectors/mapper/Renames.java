@@ -25,6 +25,9 @@ final class Renames {
                                     && existing.contains(name))
                     .ifPresent(name -> names.put(table.table(), name));
         }
+        // the later text of a query can return a column under its new name
+        var columns = new HashMap<String, String>();
+        mapping.forEach(each -> columns.putAll(each.renamedColumns()));
         return mapping.stream()
                 .map(each ->
                         each.renamed(
@@ -34,7 +37,7 @@ final class Renames {
                                         && each.query()
                                                 .filter(text -> !database.accepts(text))
                                                 .isPresent()
-                                ? each.withNextQuery()
+                                ? each.withNextQuery(columns)
                                 : each)
                 .toList();
     }

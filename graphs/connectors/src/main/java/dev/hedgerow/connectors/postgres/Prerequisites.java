@@ -32,6 +32,23 @@ final class Prerequisites {
             """
                     .formatted(ReplicationCatalog.PARTS);
 
+    /**
+     * Has a row for each valid foreign key with these columns, which says whether equal keys have
+     * equal texts in the log.
+     */
+    private static final String PARENT =
+"""
+SELECT bool_and(types <@ '{int2,int4,int8}' OR types <@ '{text,varchar}'
+  OR (types[1] = types[2] AND a.atttypmod = b.atttypmod AND types[1] NOT IN ('citext', 'float4', 'float8') AND (types[1] <> 'numeric' OR a.atttypmod > 0)))
+FROM pg_constraint k, unnest(conkey, confkey) pair(own, other), pg_attribute a, pg_attribute b,
+  LATERAL (SELECT ARRAY(SELECT base.typname::text FROM unnest(ARRAY[a.atttypid, b.atttypid]) each_type(id)
+    JOIN pg_type t ON t.oid = id JOIN pg_type base ON base.oid = coalesce(nullif(t.typbasetype, 0), t.oid))) both_types(types)
+WHERE contype = 'f' AND convalidated AND (a.attrelid, a.attnum, b.attrelid, b.attnum) = (conrelid, own, confrelid, other)
+  AND ARRAY[?, ?]::text[] = ARRAY(SELECT nspname || '.' || relname FROM unnest(ARRAY[conrelid, confrelid]) WITH ORDINALITY ends(id, place)
+    JOIN pg_class c ON c.oid = id JOIN pg_namespace n ON n.oid = relnamespace ORDER BY place)
+GROUP BY k.oid HAVING jsonb_agg(a.attname) <@ ?::jsonb
+""";
+
     private record Table(
             String name,
             List<String> key,
@@ -128,7 +145,31 @@ final class Prerequisites {
                                                 : ": remove it from the mapping"));
             }
         }
-        return problems(table, identities, needed);
+        return map.parent()
+                .filter(_ -> tenant.isPresent())
+                .flatMap(parent -> problem(map, parent))
+                .map(List::of)
+                .orElseGet(() -> problems(table, identities, needed));
+    }
+
+    /** The log has no change of a child when its parent arrives, so the parent must come first. */
+    private Optional<String> problem(TableMap child, TableMap.ForeignKey parent) {
+        List<Boolean> keys =
+                session.query(
+                        PARENT,
+                        row -> row.getBoolean(1),
+                        child.table(),
+                        parent.target(),
+                        ReplicationCatalog.json(parent.columns()));
+        return Optional.of(
+                        "%s to its parent %s must %s, or add the tenant column to the table"
+                                .formatted(
+                                        parent.columns(),
+                                        parent.target(),
+                                        keys.isEmpty()
+                                                ? "be a valid foreign key: create it or run VALIDATE CONSTRAINT"
+                                                : "have the type of that key, which is not citext, a float or a numeric without a scale: change it"))
+                .filter(_ -> !keys.contains(true));
     }
 
     /** The advice to publish a table comes last, when that does no harm. */

@@ -39,13 +39,25 @@ final class QueryReads {
             WHERE c.oid IN (SELECT relation FROM pg_locks WHERE pid = pg_backend_pid()) AND c.oid >= 16384 AND c.relkind NOT IN ('i', 'I', 't', 'c')
             """;
 
-    /** Only a function that is not immutable may read tables. */
+    /**
+     * Only a function that is not immutable may read tables. Of those in C, only some do. An
+     * operator calls one without its name.
+     */
     private static final String OPAQUE =
-            """
-            SELECT DISTINCT proname FROM pg_proc p JOIN pg_language l ON l.oid = prolang
-            WHERE p.oid >= 16384 AND provolatile <> 'i' AND lanname NOT IN ('c', 'internal')
-              AND lower(proname) IN (SELECT jsonb_array_elements_text(?::jsonb))
-            """;
+"""
+SELECT DISTINCT proname FROM pg_proc p JOIN pg_language l ON l.oid = prolang
+WHERE provolatile <> 'i'
+  AND ((p.oid >= 16384 AND lanname NOT IN ('c', 'internal')) OR proname ~ '_to_xml|^dblink|^crosstab|^connectby$|^ts_(stat|rewrite)$')
+  AND (lower(proname) IN (SELECT jsonb_array_elements_text(?::jsonb))
+    OR EXISTS (SELECT FROM pg_operator o WHERE o.oid >= 16384 AND oprcode = p.oid AND strpos(?, oprname) > 0))
+""";
+
+    /** Whether the log has the tenant in the form of its filter. */
+    private static final String PLAIN_TENANT =
+"""
+SELECT FROM pg_attribute JOIN pg_class c ON c.oid = attrelid JOIN pg_namespace n ON n.oid = relnamespace
+WHERE nspname || '.' || relname = ? AND attname = ? AND atttypid = ANY ('{int2,int4,int8,uuid,text,varchar}'::regtype[])
+""";
 
     private record Relation(String name, String root, char kind, String definition) {}
 
@@ -85,7 +97,7 @@ final class QueryReads {
                                         row.getString(2),
                                         row.getString(3).charAt(0),
                                         row.getString(4)));
-        checkText(query, relations);
+        checkText(query, relations, explained);
         var plan =
                 new QueryPlan(
                         explained,
@@ -152,19 +164,21 @@ final class QueryReads {
         });
     }
 
-    private void checkText(TableMap query, List<Relation> relations) {
+    private void checkText(TableMap query, List<Relation> relations, JsonNode plan) {
         String text =
                 query.query().orElseThrow()
                         + relations.stream()
                                 .map(Relation::definition)
                                 .collect(Collectors.joining("\n", "\n", ""));
+        // the plan also has the functions that look like a column
         List<String> called =
-                CALL.matcher(text)
+                CALL.matcher(text + plan)
                         .results()
                         .map(each -> each.group(1).toLowerCase(Locale.ROOT))
                         .toList();
         for (String function :
-                session.query(OPAQUE, row -> row.getString(1), ReplicationCatalog.json(called))) {
+                session.query(
+                        OPAQUE, row -> row.getString(1), ReplicationCatalog.json(called), text)) {
             problems.add(
                     new Violation(
                             query.table(),
@@ -196,8 +210,10 @@ final class QueryReads {
         boolean isRestricted = plan.isRestricted(table, filter.get());
         boolean isShown =
                 followed.isPresent()
-                        || ReplicaIdentity.read(session, List.of(table)).stream()
-                                .allMatch(each -> each.columns().contains(column));
+                        || (ReplicaIdentity.read(session, List.of(table)).stream()
+                                        .allMatch(each -> each.columns().contains(column))
+                                && !session.query(PLAIN_TENANT, _ -> true, table, column)
+                                        .isEmpty());
         if (!isRestricted || !isShown) {
             notes.add(
                     "Each change of %s refreshes %s for all tenants, because %s"
@@ -205,7 +221,8 @@ final class QueryReads {
                                     table,
                                     query.table(),
                                     isRestricted
-                                            ? "its replica identity lacks " + column
+                                            ? "its replica identity lacks %s as an integer, uuid, text or varchar"
+                                                    .formatted(column)
                                             : "the query restricts its rows neither by %s nor by a join with their parent"
                                                     .formatted(column)));
         }

@@ -22,9 +22,10 @@ record TableLayouts(
 
     /**
      * The first fingerprint equals that of a Relation message. The second has rewrites, columns
-     * that were dropped and added, keys, partitions and inheriting tables, the query of a view,
-     * membership in the publication, and the enums and composite types at any depth below a column.
-     * A change that is undone between two readings leaves another {@code xmin} or {@code oid}.
+     * that were dropped and added, primary and foreign keys, partitions and inheriting tables, the
+     * query of a view, membership in the publication, and the enums and composite types at any
+     * depth below a column. A change that is undone between two readings leaves another {@code
+     * xmin} or {@code oid}.
      */
     private static String query(SqlSession session) {
         return """
@@ -55,6 +56,7 @@ record TableLayouts(
               AND attgenerated::text IN ('', to_jsonb(p) ->> 'pubgencols')),
           md5(concat_ws(' ', c.relnatts, files.fingerprint, labels.fingerprint, p.oid, p.xmin,
             (SELECT oid FROM pg_publication_rel WHERE prpubid = p.oid AND prrelid = c.oid),
+            (SELECT string_agg(oid::text, ' ' ORDER BY oid) FROM pg_constraint WHERE conrelid = c.oid AND contype = 'f' AND convalidated AND conparentid = 0),
             (SELECT string_agg(xmin::text, ' ') FROM pg_rewrite WHERE ev_class = c.oid AND c.relkind = 'v'), %s)),
           files.partitions, c.oid
         FROM roots c JOIN files ON files.root = c.oid JOIN labels ON labels.root = c.oid

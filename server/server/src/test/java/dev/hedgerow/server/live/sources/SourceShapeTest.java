@@ -159,6 +159,49 @@ class SourceShapeTest extends PostgresFixture {
     }
 
     @Test
+    void childNeedsAForeignKeyThatTheLogCanFollow() {
+        sql(SHOP + "CREATE EXTENSION citext");
+        Map.of(
+                        "citext, citext",
+                        "not citext",
+                        "numeric(6,2), int",
+                        "have the type",
+                        "numeric, numeric",
+                        "without a scale",
+                        "numeric(6,2), numeric(6,2)",
+                        "[]",
+                        "bigint, int",
+                        "[]",
+                        "varchar(9), text",
+                        "[]",
+                        "date, date",
+                        "[]")
+                .forEach((types, problem) -> {
+                    sql(
+                            "DROP TABLE IF EXISTS p, c; CREATE TABLE p (id %s PRIMARY KEY, org int); ALTER TABLE p REPLICA IDENTITY FULL; CREATE TABLE c (id int PRIMARY KEY, p %s REFERENCES p)"
+                                    .formatted((Object[]) types.split(", ")));
+                    String parent =
+                            "{'table': 'public.p', 'type': 'P', 'columns': [{'name': 'id', 'property': 'id'%s}, {'name': 'org', 'property': 'org'}]}"
+                                    .formatted(
+                                            types.startsWith("numeric,") ? ", 'type': 'I64'" : "");
+                    assertThat(
+                                    plan(ofTenant(1, parent, "{'table': 'public.c', 'type': 'C'}"))
+                                            .get("problems")
+                                            .toString())
+                            .as(types)
+                            .contains(problem);
+                });
+
+        FedGraph one = tenant(1, PEOPLE, ORDERS, LINES);
+        sql(
+                "ALTER TABLE lines DROP CONSTRAINT lines_orderid_fkey; INSERT INTO lines VALUES (110, 11, 1); ALTER TABLE lines ADD CONSTRAINT later FOREIGN KEY (orderid) REFERENCES orders NOT VALID");
+        assertThat(one.await("paused").get("failure").toString())
+                .contains("must be a valid foreign key");
+        sql("INSERT INTO orders VALUES (11, 1); ALTER TABLE lines VALIDATE CONSTRAINT later");
+        one.awaitRows(LINE_IDS, "100", "110");
+    }
+
+    @Test
     void childWithTwoParentsMustChoose() {
         sql(
                 SHOP
@@ -232,9 +275,12 @@ class SourceShapeTest extends PostgresFixture {
     void planKnowsWhichQueriesDependOnOtherTenants() {
         sql(
                 SHOP
-                        + "CREATE TABLE visits (id int PRIMARY KEY, org int); CREATE TABLE calls (id int, org int, PRIMARY KEY (id, org))");
+                        + "CREATE TABLE visits (id int PRIMARY KEY, org int); CREATE TABLE calls (id int, org int, PRIMARY KEY (id, org)); CREATE TABLE padded (id int, org char(8), PRIMARY KEY (id, org))");
         String joined = " FROM people p JOIN orders o ON person = p.id ";
-        Map.of(
+        var cases =
+                new HashMap<String, String>(Map.of("SELECT id, org::text FROM padded", "padded"));
+        cases.putAll(
+                Map.of(
                         "SELECT id, org FROM people WHERE first <> `) AND (`",
                         "",
                         "SELECT id, org, rank() OVER (PARTITION BY org ORDER BY first) FROM people",
@@ -254,21 +300,19 @@ class SourceShapeTest extends PostgresFixture {
                         "SELECT id, org FROM visits",
                         "visits",
                         "SELECT id, org FROM calls",
-                        "")
-                .forEach((select, expected) -> {
-                    JsonNode plan = plan(ofTenant(1, PEOPLE, ORDERS, LINES, query("Q", select)));
-                    assertThat(plan.get("problems")).as(select).isEmpty();
-                    assertThat(
-                                    plan.at("/mapping/3/reads")
-                                            .valueStream()
-                                            .filter(each -> each.get("allRows").asBoolean())
-                                            .map(each ->
-                                                    each.get("table")
-                                                            .asString()
-                                                            .replace("public.", "")))
-                            .as(select)
-                            .isEqualTo(expected.isEmpty() ? List.of() : List.of(expected));
-                });
+                        ""));
+        cases.forEach((select, expected) -> {
+            JsonNode plan = plan(ofTenant(1, PEOPLE, ORDERS, LINES, query("Q", select)));
+            assertThat(plan.get("problems")).as(select).isEmpty();
+            assertThat(
+                            plan.at("/mapping/3/reads")
+                                    .valueStream()
+                                    .filter(each -> each.get("allRows").asBoolean())
+                                    .map(each ->
+                                            each.get("table").asString().replace("public.", "")))
+                    .as(select)
+                    .isEqualTo(expected.isEmpty() ? List.of() : List.of(expected));
+        });
     }
 
     @Test
@@ -279,7 +323,9 @@ class SourceShapeTest extends PostgresFixture {
                         CREATE MATERIALIZED VIEW kept AS SELECT id FROM people;
                         CREATE TABLE heap (id int);
                         CREATE FUNCTION lines_of(int) RETURNS bigint STABLE LANGUAGE sql AS 'SELECT count(*) FROM lines';
-                        CREATE VIEW counted AS SELECT id, lines_of(id) FROM orders
+                        CREATE VIEW counted AS SELECT id, lines_of(id) FROM orders;
+                        CREATE FUNCTION score(orders) RETURNS int STABLE LANGUAGE plpgsql AS 'BEGIN RETURN 1; END';
+                        CREATE OPERATOR ### (RIGHTARG = int, FUNCTION = lines_of)
                         """);
         Map.of(
                         "kept",
@@ -287,7 +333,13 @@ class SourceShapeTest extends PostgresFixture {
                         "heap",
                         "no replica identity",
                         "counted",
-                        "function lines_of")
+                        "function lines_of",
+                        "(SELECT id, o.score FROM orders o) q",
+                        "function score",
+                        "(SELECT id, ### id AS n FROM orders) q",
+                        "function lines_of",
+                        "(SELECT id, query_to_xml(`TABLE lines`, true, true, ``)::text FROM orders) q",
+                        "function query_to_xml")
                 .forEach((from, problem) ->
                         assertThat(
                                         plan(mapping(query("Q", "SELECT * FROM " + from)))
@@ -315,7 +367,7 @@ class SourceShapeTest extends PostgresFixture {
             query("Person", "SELECT id, org, length(first) AS value FROM people")
                     .replace(
                             "}",
-                            ", 'nextQuery': 'SELECT uid AS id, team AS org, length(given) AS value FROM users'}")
+                            ", 'nextQuery': 'SELECT uid, team, length(given) AS value FROM users'}")
         };
         String all =
                 "MATCH (p:Person)<-[:By]-(o) RETURN p.id, p.first, p.name, p.value, p.note, o.id";
