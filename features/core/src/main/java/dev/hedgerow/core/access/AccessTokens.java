@@ -343,11 +343,14 @@ public final class AccessTokens {
      *
      * @param refusal what cannot be done, and how to do it on purpose
      * @throws HedgerowException WRONG_STATE if no token or user is left to administer the tenant
+     *     for a day
      */
     public void requireAdministrator(Transaction tx, String tenant, String refusal) {
+        Instant tomorrow = environment.clock().instant().plus(Duration.ofDays(1));
         for (Reader.Entry index : tx.stream(KeyRange.prefix(SERVICE, Tuple.of("token", tenant)))) {
             if (find(tx, tenant, index.key().tuple().string(2))
                     .filter(token -> administers(tx, token))
+                    .filter(token -> token.expires().stream().allMatch(tomorrow::isBefore))
                     .isPresent()) {
                 return;
             }

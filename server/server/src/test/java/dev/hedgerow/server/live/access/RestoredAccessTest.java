@@ -179,6 +179,10 @@ class RestoredAccessTest {
                 server.post(
                         "/v1/tokens",
                         Map.of("name", "partial", "right", "administer", "graphs", List.of("a*"))));
+        ok(
+                server.post(
+                        "/v1/tokens",
+                        Map.of("name", "brief", "right", "administer", "validSeconds", 600)));
         assertThat(server.delete(own).body()).contains("wrong_state", "last credential");
 
         ok(server.delete(own + "?force=true"));
