@@ -1037,16 +1037,44 @@ export interface EdgeType {
     to: string;
 }
 
-/** The node to erase. It is in the body, because URLs are logged. */
+/** What to erase: a node by its type and key, or what a query returns. It is in the body, because URLs are logged. */
 export interface EraseNode {
-    type: string;
+    type?: string;
     /** The values of its key as a string, or its generated id */
-    key: string[];
+    key?: string[];
+    /** Reads main together with the deleted rows and those of other branches. It returns at most 2,000 nodes and relationships. For a map such as `{row: n, earlier: ['name']}`, the row stays, and those properties keep only their present value on main */
+    cypher?: string;
+    /** JSON values; `{"$date": "2026-01-31"}` is a date */
+    parameters?: Record<string, Json>;
+    /** At most 100; messages and reviews that contain one of them are erased too */
+    texts?: string[];
+    /** Whether imports and pushes may create the nodes again */
+    allowReturn?: boolean;
 }
 
 /** The scope to erase. */
 export interface EraseScope {
     scope: string;
+}
+
+/** A row of an erasure. */
+export interface ErasedRow {
+    row: string;
+    /** Those that lose their earlier values; empty if the whole row goes */
+    properties: string[];
+    /** The stored versions that go or change */
+    versions: number;
+}
+
+/** What an erasure would remove, and where the strings of those rows would remain. */
+export interface ErasurePlan {
+    rows: ErasedRow[];
+    /** The number of those that go, also with their nodes */
+    relationships: number;
+    /** The rarest first */
+    occurrences: Occurrence[];
+    /** What the erasure or this search cannot reach */
+    notes: string[];
 }
 
 /** Whether a user may do something. */
@@ -1927,6 +1955,15 @@ export interface NodeType {
     key: string[];
     properties: Property[];
     description?: string;
+}
+
+/** A string that remains in other rows, their history, messages or reviews. */
+export interface Occurrence {
+    value: string;
+    /** The number of places */
+    count: number;
+    /** The first ten */
+    places: string[];
 }
 
 /** A graph whose cell did not answer for it. */

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
-from typing import TYPE_CHECKING, Literal
+from typing import TYPE_CHECKING, Any, Literal
 from zoneinfo import ZoneInfo
 
 from . import _loads
@@ -23,6 +23,7 @@ from .errors import InvalidRequestError
 from .imports import Datasets
 from .models import (
     Commit,
+    ErasurePlan,
     GraphInfo,
     RestoreReport,
     Schema,
@@ -32,6 +33,7 @@ from .operation import Operation, operation_of
 from .releases import Releases
 from .remotes import Origin, Publications
 from .storage import Backups, Storage
+from .stored import encode_parameters
 from .tags import Tags
 
 if TYPE_CHECKING:
@@ -313,14 +315,56 @@ class Graph(QueryMethods, HistoryMethods, MergeMethods):
         download(self._transport, Call("GET", self._path("dump")), file)
 
     def erase(
-        self, type: str, *node_key: str | int, idempotency_key: str | None = None
+        self,
+        type: str,
+        *node_key: str | int,
+        allow_return: bool = False,
+        idempotency_key: str | None = None,
     ) -> Operation:
-        """Erases a node and its relationships from all history and files, and outputs a report."""
-        body = {"type": type, "key": [str(part) for part in node_key]}
+        """Erases a node and its relationships from all history and files, and outputs a report.
+
+        Imports and pushes cannot create it again, unless ``allow_return`` is true.
+        """
+        body = {"type": type, "key": [str(part) for part in node_key], "allowReturn": allow_return}
         return operation_of(self._transport, self._post("erase", body, idempotency_key))
+
+    def erase_query(
+        self,
+        cypher: str,
+        parameters: Mapping[str, Any] | None = None,
+        *,
+        texts: Sequence[str] = (),
+        allow_return: bool = False,
+        idempotency_key: str | None = None,
+    ) -> Operation:
+        """Erases the nodes and relationships that a query returns, as :meth:`erase` does.
+
+        The query also sees deleted rows, and those of other branches. A row that it returns as
+        ``{row: n, earlier: ['name']}`` stays, and loses the earlier values of those properties.
+        Messages and reviews that contain one of the ``texts`` are erased too.
+        """
+        body = _erasure(cypher, parameters, texts) | {"allowReturn": allow_return}
+        return operation_of(self._transport, self._post("erase", body, idempotency_key))
+
+    def plan_erasure(
+        self, cypher: str, parameters: Mapping[str, Any] | None = None, *, texts: Sequence[str] = ()
+    ) -> ErasurePlan:
+        """Lists what :meth:`erase_query` would remove, and where the same strings would remain."""
+        call = Call("POST", self._path("erase", "dry-run"), body=_erasure(cypher, parameters, texts))
+        return build(ErasurePlan, self._transport.json(call))
 
     def delete(self, *, purge: bool = False, idempotency_key: str | None = None) -> Operation:
         """Deletes the graph, for seven days reversibly. ``purge`` erases it from all files."""
         query = {"purge": "true"} if purge else {}
         call = Call("DELETE", self._path(), query, key=idempotency_key or new_key())
         return operation_of(self._transport, self._transport.json(call))
+
+
+def _erasure(
+    cypher: str, parameters: Mapping[str, Any] | None, texts: Sequence[str]
+) -> dict[str, Any]:
+    return {
+        "cypher": cypher,
+        "parameters": encode_parameters(parameters, packs=False),
+        "texts": [texts] if isinstance(texts, str) else list(texts),
+    }

@@ -52,6 +52,41 @@ class SourceFreshness:
 
 
 @dataclass(frozen=True, slots=True)
+class ErasedRow:
+    """A row of an erasure."""
+
+    row: str
+    #: Those that lose their earlier values; empty if the whole row goes
+    properties: tuple[str, ...]
+    #: The stored versions that go or change
+    versions: int
+
+
+@dataclass(frozen=True, slots=True)
+class Occurrence:
+    """A string that remains in other rows, their history, messages or reviews."""
+
+    value: str
+    #: The number of places
+    count: int
+    #: The first ten
+    places: tuple[str, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class ErasurePlan:
+    """What an erasure would remove, and where the strings of those rows would remain."""
+
+    rows: tuple[ErasedRow, ...]
+    #: The number of those that go, also with their nodes
+    relationships: int
+    #: The rarest first
+    occurrences: tuple[Occurrence, ...]
+    #: What the erasure or this search cannot reach
+    notes: tuple[str, ...]
+
+
+@dataclass(frozen=True, slots=True)
 class ValueCount:
     """A value and its frequency in a column."""
 

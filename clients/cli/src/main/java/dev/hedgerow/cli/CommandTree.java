@@ -29,6 +29,7 @@ import dev.hedgerow.cli.command.BranchCommands;
 import dev.hedgerow.cli.command.CheckCommands;
 import dev.hedgerow.cli.command.CompletionCommands;
 import dev.hedgerow.cli.command.DoctorCommands;
+import dev.hedgerow.cli.command.EraseCommand;
 import dev.hedgerow.cli.command.GraphCommands;
 import dev.hedgerow.cli.command.HelpCommands;
 import dev.hedgerow.cli.command.HistoryCommands;
@@ -138,8 +139,8 @@ final class CommandTree {
             case "fleet" -> new FleetCommands(session);
             case "graph" -> new GraphCommands(session);
             case "help" -> new HelpCommands(session, root);
-            case "blame", "erase", "cherry-pick", "history", "revert" ->
-                    new HistoryCommands(session);
+            case "erase" -> new EraseCommand(session);
+            case "blame", "cherry-pick", "history", "revert" -> new HistoryCommands(session);
             case "import" -> new ImportCommand(session);
             case "mcp" -> new McpCommand(session);
             case "memory" -> new MemoryCommands(session);

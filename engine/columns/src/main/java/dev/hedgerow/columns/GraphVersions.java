@@ -6,6 +6,7 @@ import dev.hedgerow.columns.VersionTarget.Base;
 import dev.hedgerow.columns.open.OpenIndex;
 import dev.hedgerow.columns.open.OpenTables;
 import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.EntityIndex;
 import dev.hedgerow.graph.FirstLoad;
@@ -137,6 +138,15 @@ public final class GraphVersions {
                         budget, () -> search.bytes() + buildMemory.bytes() + merged.bytes());
         this.reader = new VersionReader(budget, changesMin, search, buildMemory, disk);
         this.vectors = new VersionVectors(reader);
+    }
+
+    /** A private version of main's head that also has its {@link Graph#deletedRows}. */
+    public GraphVersion withDeleted(Graph graph, Deadline deadline) {
+        GraphVersion head = get(graph, ViewAddress.MAIN, deadline);
+        List<Change> rows =
+                MergedVersionBuilder.attached(
+                        head.tables(), graph.deletedRows(head.commit()).iterator());
+        return head.with(head.tables().with(rows, ResourceAccount.current()::checkpoint));
     }
 
     /** See {@link FirstLoad.Host#take}. Cached versions make room, as they do for a builder. */

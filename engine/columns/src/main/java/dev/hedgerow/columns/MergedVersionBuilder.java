@@ -144,7 +144,7 @@ final class MergedVersionBuilder {
         }
     }
 
-    private static List<Change> attached(Tables tables, Iterator<Change> changes) {
+    static List<Change> attached(Tables tables, Iterator<Change> changes) {
         Map<EntityKey, Boolean> nodes = new HashMap<>();
         Predicate<EntityKey.NodeKey> exists =
                 key -> nodes.computeIfAbsent(key, _ -> tables.contains(key));

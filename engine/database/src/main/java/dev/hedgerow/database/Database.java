@@ -8,6 +8,7 @@ import dev.hedgerow.database.host.Program;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.Graph.CatalogEntry;
+import dev.hedgerow.graph.RowSelection;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Ids;
@@ -202,7 +203,7 @@ public final class Database implements AutoCloseable {
      * @throws DatabaseException as {@link #eraseGraph}; ENTITY_NOT_FOUND
      */
     public ErasureReport eraseNode(String graph, String type, Object... key) {
-        var node = EntityKey.NodeKey.of(type, key);
+        var node = RowSelection.of(EntityKey.NodeKey.of(type, key));
         return call(() -> {
             CatalogEntry entry = program.graph(graph).entry();
             String id = new Ids(engine.environment()).body();

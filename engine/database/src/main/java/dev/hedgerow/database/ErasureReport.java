@@ -20,6 +20,9 @@ public record ErasureReport(
         Map<String, Long> removed,
         List<String> members,
         List<Copy> remaining) {
+    /** The kind of {@link #removed} for erased nodes that imports and pushes may create again. */
+    public static final String BANS = "bans of returning nodes";
+
     /** Copies the collections. */
     public ErasureReport {
         removed = Collections.unmodifiableMap(new TreeMap<>(removed));

@@ -457,6 +457,14 @@ public final class Queries {
         executor.requirePossible(graph, at, check);
     }
 
+    /**
+     * Runs a read-only query on main together with its {@link Graph#deletedRows}, which the current
+     * account pays for.
+     */
+    public QueryAnswer runWithDeleted(Graph graph, QueryRequest request) {
+        return executor.readWithDeleted(graph, request);
+    }
+
     /** Whether a query has rows on the second version. The query stops early once it has a row. */
     public boolean hasRows(Graph graph, Comparison.Versions versions, QueryRequest request) {
         return executor.hasRows(graph, versions, request);

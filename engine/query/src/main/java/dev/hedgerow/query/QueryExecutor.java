@@ -424,6 +424,18 @@ final class QueryExecutor {
         return cypher;
     }
 
+    QueryAnswer readWithDeleted(Graph graph, QueryRequest request) {
+        GraphVersion version = versions.withDeleted(graph, deadline(request));
+        return pinned(
+                graph,
+                version,
+                request,
+                call -> {
+                    var _ = prepareRead(call, version);
+                    return read(call, version).answer().orElseThrow();
+                });
+    }
+
     boolean hasRows(Graph graph, Comparison.Versions pair, QueryRequest request) {
         return pinned(
                 graph,

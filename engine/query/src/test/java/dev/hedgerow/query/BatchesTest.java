@@ -13,6 +13,7 @@ import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.Graphs.CreateGraph;
 import dev.hedgerow.graph.IdempotencyKey;
+import dev.hedgerow.graph.RowSelection;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
@@ -239,7 +240,10 @@ final class BatchesTest {
                         var _ =
                                 store.transact(tx ->
                                         erasure.plan(
-                                                tx, new EntityKey.NodeKey("Item", List.of(2L))));
+                                                tx,
+                                                RowSelection.of(
+                                                        new EntityKey.NodeKey(
+                                                                "Item", List.of(2L)))));
                         var _ = erasure.run("ann", _ -> {}, _ -> {});
                         var _ = store.transact(tx -> erasure.finish(tx, "ann", graph.head(branch)));
                     }

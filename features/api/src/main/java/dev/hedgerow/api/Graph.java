@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A graph with its default branch, row counts and last operation.
@@ -172,11 +173,63 @@ public record Graph(
             @Constraint(pattern = "^[A-Za-z][A-Za-z0-9._/-]{0,99}$") Optional<String> name) {}
 
     /**
-     * The node to erase. It is in the body, because URLs are logged.
+     * What to erase: a node by its type and key, or what a query returns. It is in the body,
+     * because URLs are logged.
      *
      * @param key the values of its key as a string, or its generated id
+     * @param cypher reads main together with the deleted rows and those of other branches. It
+     *     returns at most 2,000 nodes and relationships. For a map such as {@code {row: n, earlier:
+     *     ['name']}}, the row stays, and those properties keep only their present value on main
+     * @param parameters JSON values; {@code {"$date": "2026-01-31"}} is a date
+     * @param texts at most 100; messages and reviews that contain one of them are erased too
+     * @param allowReturn whether imports and pushes may create the nodes again
      */
-    public record EraseNode(String type, List<String> key) {}
+    public record EraseNode(
+            Optional<String> type,
+            Optional<List<String>> key,
+            @Constraint(max = 65_536) Optional<String> cypher,
+            Optional<Map<String, @Nullable Object>> parameters,
+            Optional<List<String>> texts,
+            Optional<Boolean> allowReturn) {
+        public EraseNode(String type, List<String> key) {
+            this(
+                    Optional.of(type),
+                    Optional.of(key),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty());
+        }
+    }
+
+    /**
+     * What an erasure would remove, and where the strings of those rows would remain.
+     *
+     * @param relationships the number of those that go, also with their nodes
+     * @param occurrences the rarest first
+     * @param notes what the erasure or this search cannot reach
+     */
+    public record ErasurePlan(
+            List<ErasedRow> rows,
+            long relationships,
+            List<Occurrence> occurrences,
+            List<String> notes) {}
+
+    /**
+     * A row of an erasure.
+     *
+     * @param properties those that lose their earlier values; empty if the whole row goes
+     * @param versions the stored versions that go or change
+     */
+    public record ErasedRow(String row, List<String> properties, long versions) {}
+
+    /**
+     * A string that remains in other rows, their history, messages or reviews.
+     *
+     * @param count the number of places
+     * @param places the first ten
+     */
+    public record Occurrence(String value, long count, List<String> places) {}
 
     /**
      * An export that the server writes.

@@ -27,12 +27,20 @@ public interface StorageEndpoints {
                     .withStatus(202);
 
     /**
-     * Erases a node with its relationships from every commit of every branch, and from the files of
-     * all members. The operation cannot be cancelled. Its output is the report.
+     * Erases a node with its relationships, or what a query returns, from every commit of every
+     * branch, and from the files of all members. The operation cannot be cancelled. Its output is
+     * the report.
      */
     Endpoint<EraseNodeRequest, Operation> ERASE_NODE =
             Endpoint.post("/v1/graphs/{graph}/erase", EraseNodeRequest.class, Operation.class)
                     .withStatus(202);
+
+    /** Lists what an erasure would remove, and where the same strings would remain. */
+    Endpoint<EraseNodeRequest, Graph.ErasurePlan> DRY_RUN_ERASURE =
+            Endpoint.post(
+                    "/v1/graphs/{graph}/erase/dry-run",
+                    EraseNodeRequest.class,
+                    Graph.ErasurePlan.class);
 
     record EraseNodeRequest(String graph, Graph.EraseNode body) {}
 

@@ -16,6 +16,7 @@ import dev.hedgerow.core.branch.BranchExpiry;
 import dev.hedgerow.core.branch.BranchResource;
 import dev.hedgerow.core.branch.CommitResource;
 import dev.hedgerow.core.branch.TagResource;
+import dev.hedgerow.core.catalog.ErasureResource;
 import dev.hedgerow.core.catalog.GraphLocator;
 import dev.hedgerow.core.catalog.GraphResource;
 import dev.hedgerow.core.catalog.GraphSizes;
@@ -85,6 +86,7 @@ public final class Core {
 
     private final OperationResource operationResource;
     private final StorageResource storage;
+    private final ErasureResource erasures;
     private final LeasedTransactions leased;
 
     /**
@@ -141,6 +143,7 @@ public final class Core {
                         engine, authorizer, databases, catalog, schemas, operationResource, egress);
         cypher = new CypherResource(engine, authorizer, databases, staleness, transactions);
 
+        erasures = new ErasureResource(engine, authorizer, operationResource);
         storage =
                 new StorageResource(
                         engine,
@@ -271,6 +274,10 @@ public final class Core {
         return loads;
     }
 
+    public ErasureResource erasures() {
+        return erasures;
+    }
+
     public StorageResource storage() {
         return storage;
     }
@@ -321,6 +328,7 @@ public final class Core {
                         operationResource.routes(locator, tables),
                         new EventResource(engine, authorizer, operationResource, branches::reviews)
                                 .routes(),
+                        erasures.routes(),
                         storage.routes(checkBackup)));
     }
 

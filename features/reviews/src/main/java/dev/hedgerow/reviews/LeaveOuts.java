@@ -20,6 +20,7 @@ import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.MergeRequest;
+import dev.hedgerow.graph.RowSelection;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
@@ -290,8 +291,12 @@ final class LeaveOuts {
                     plan.erased()
                             .forEach(node ->
                                     erasures.add(
-                                            core.storage()
-                                                    .erase(tx, principal, graph.id().value(), node)
+                                            core.erasures()
+                                                    .erase(
+                                                            tx,
+                                                            principal,
+                                                            graph.id().value(),
+                                                            RowSelection.of(node))
                                                     .value()));
                 };
         var reverts =

@@ -19,11 +19,11 @@ import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 
 /**
- * Removes a node, a selection of nodes, or dropped types and properties, from every commit of every
- * branch of a graph, regardless of retention and protections. The caller plans the erasure in a
- * transaction, and then calls {@link #run}, {@link #finish} and {@link Store.Versions#purge}, with
- * no other erasure or schema change of the graph in between. Each call can be repeated after a
- * crash.
+ * Removes rows, their earlier values, a selection of nodes, or dropped types and properties, from
+ * every commit of every branch of a graph, regardless of retention and protections. The caller
+ * plans the erasure in a transaction, and then calls {@link #run}, {@link #finish} and {@link
+ * Store.Versions#purge}, with no other erasure or schema change of the graph in between. Each call
+ * can be repeated after a crash.
  */
 public final class Erasure {
     private final Eraser eraser;
@@ -33,13 +33,45 @@ public final class Erasure {
     }
 
     /**
-     * Plans the erasure of a node with its relationships. The node need not exist any more.
+     * Plans the erasure of rows. They need not exist any more.
      *
-     * @return a description without the key
-     * @throws HedgerowException INVALID_REQUEST if no schema version has such a key
+     * @return a description without the keys
+     * @throws HedgerowException INVALID_REQUEST if no schema version has such a key or property
      */
-    public String plan(Transaction tx, EntityKey.NodeKey node) {
-        return eraser.plan(tx, node);
+    public String plan(Transaction tx, RowSelection rows) {
+        return eraser.plan(tx, rows);
+    }
+
+    /**
+     * Lists what such an erasure would remove, and changes nothing.
+     *
+     * @param otherTexts passes texts from outside of the graph, which are searched too
+     */
+    public ErasurePreview preview(RowSelection rows, Consumer<Consumer<String>> otherTexts) {
+        return eraser.preview(rows, otherTexts);
+    }
+
+    /** Whether there is anything to erase. If not, {@link #abandon} replaces the further steps. */
+    public boolean search(LongConsumer progress, Consumer<String> waiting) {
+        return eraser.subject()
+                .map(subject -> eraser.search(subject, progress, waiting))
+                .orElse(true);
+    }
+
+    /** Whether it erases a {@link NodeSelection}, whose {@link #mentions} can outlast its rows. */
+    public boolean isOfSelection() {
+        return eraser.subject().flatMap(Subject::batch).isPresent();
+    }
+
+    /**
+     * Deletes the plan, and changes no commit.
+     *
+     * @param upTo from {@link Store.Versions#settle}
+     * @return the number of earlier erased nodes that may now {@linkplain RowSelection#mayReturn
+     *     return}
+     */
+    public long abandon(Transaction tx, CommitTimestamp upTo) {
+        return eraser.abandon(tx, upTo);
     }
 
     /**
@@ -51,16 +83,7 @@ public final class Erasure {
      */
     public String plan(
             Transaction tx, String description, NodeSelection nodes, List<String> words) {
-        return eraser.plan(
-                tx,
-                new Subject(
-                        description,
-                        List.of(),
-                        List.of(),
-                        List.of(),
-                        words,
-                        List.of(),
-                        Optional.of(new Subject.Batch(nodes, true))));
+        return eraser.plan(tx, Subject.of(description, nodes, words));
     }
 
     /**

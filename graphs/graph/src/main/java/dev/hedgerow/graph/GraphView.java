@@ -61,7 +61,6 @@ public final class GraphView implements AutoCloseable {
     private final BranchOverlay branchOverlay;
     private final RowMapper rowMapper;
     private final KeyParser keys;
-    private final Finder finder;
     private Commit.@Nullable Lineage lineage;
     private FirstLoad.Rows loaded = (_, _, _) -> false;
 
@@ -71,7 +70,6 @@ public final class GraphView implements AutoCloseable {
         this.branchOverlay = open.layers();
         this.rowMapper = context.rows(open.branch().schemaVersion());
         this.keys = new KeyParser(rowMapper);
-        this.finder = new Finder(branchOverlay, rowMapper);
     }
 
     /** Creates a view that owns the snapshot, and closes the snapshot on a failure. */
@@ -345,7 +343,7 @@ public final class GraphView implements AutoCloseable {
             Map<String, @Nullable Object> values,
             Optional<EntityKey.NodeKey> after,
             int limit) {
-        return finder.find(type, values, after.map(keys::ref), limit).stream()
+        return finder().find(type, values, after.map(keys::ref), limit).stream()
                 .map(found -> rowMapper.node((NodeRef) found.ref(), found.entry()))
                 .toList();
     }
@@ -356,7 +354,7 @@ public final class GraphView implements AutoCloseable {
             Map<String, @Nullable Object> values,
             Optional<EntityKey.EdgeKey> after,
             int limit) {
-        return finder.find(type, values, after.map(keys::ref), limit).stream()
+        return finder().find(type, values, after.map(keys::ref), limit).stream()
                 .map(found -> rowMapper.edge((EdgeRef) found.ref(), found.entry()))
                 .toList();
     }
@@ -526,5 +524,9 @@ public final class GraphView implements AutoCloseable {
         public KeyRange keys() {
             return keys;
         }
+    }
+
+    private Finder finder() {
+        return new Finder(branchOverlay, rowMapper, ErasedRows.edits(open.now(), context.id()) > 0);
     }
 }

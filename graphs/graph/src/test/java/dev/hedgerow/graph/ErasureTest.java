@@ -21,13 +21,18 @@ import dev.hedgerow.store.Store;
 import dev.hedgerow.testsupport.TestStores;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -190,9 +195,35 @@ final class ErasureTest {
             }
         }
 
+        /** The properties of a node, after a check that the index finds it by its note. */
+        Map<String, Object> values(ViewAddress at, EntityKey.NodeKey key) {
+            try (GraphView view = graph.view(at)) {
+                var values = new HashMap<String, Object>();
+                view.node(key)
+                        .ifPresent(node -> {
+                            values.putAll(node.properties());
+                            values.values().removeIf(Objects::isNull);
+                            assertThat(
+                                            view.find(
+                                                    node.type(),
+                                                    Collections.singletonMap(
+                                                            "note", values.get("note")),
+                                                    Optional.empty(),
+                                                    9))
+                                    .extracting(Node::entity)
+                                    .contains(key);
+                        });
+                return values;
+            }
+        }
+
         void erase() {
+            erase(RowSelection.of(EntityKey.NodeKey.of("Person", SECRET)));
+        }
+
+        void erase(RowSelection rows) {
             Erasure erasure = graphs.erasure(graph.id(), "e");
-            store.transact(tx -> erasure.plan(tx, EntityKey.NodeKey.of("Person", SECRET)));
+            store.transact(tx -> erasure.plan(tx, rows));
             assertThat(erasure.run("ann", _ -> {}, _ -> {})).isEmpty();
             CommitTimestamp upTo = store.versions().settle(_ -> {});
             store.transact(tx -> erasure.finish(tx, "ann", upTo));
@@ -214,6 +245,71 @@ final class ErasureTest {
                 Optional.empty(),
                 Optional.empty(),
                 new LinkedHashMap<>(values));
+    }
+
+    @Test
+    void earlierValuesAreInNoCommitAndEverythingElseStays() {
+        var ann = EntityKey.NodeKey.of("Person", "ann");
+        for (int play = 0; play < Scale.of(200, 20); play++) {
+            try (var site = new Site(seed + play)) {
+                site.play(20, NAMES.subList(1, 4));
+                site.write(
+                        Branch.MAIN,
+                        person(
+                                RowOperation.UPSERT,
+                                Map.of("name", "ann", "mail", SECRET, "age", 0, "note", SECRET)));
+                site.play(30, NAMES.subList(1, 4));
+                site.write(
+                        Branch.MAIN,
+                        person(
+                                RowOperation.UPSERT,
+                                Map.of(
+                                        "name",
+                                        "ann",
+                                        "mail",
+                                        "anonymous",
+                                        "age",
+                                        1,
+                                        "note",
+                                        "of ann")));
+                site.play(1, NAMES.subList(2, 4));
+                site.write(
+                        Branch.MAIN,
+                        person(
+                                RowOperation.UPSERT,
+                                Map.of(
+                                        "name",
+                                        "ann",
+                                        "mail",
+                                        "anonymous",
+                                        "age",
+                                        2,
+                                        "note",
+                                        "of ann")));
+                var expected = new LinkedHashMap<ViewAddress, Map<String, Object>>();
+                site.states.keySet().forEach(at -> expected.put(at, site.values(at, ann)));
+
+                site.erase(
+                        new RowSelection(
+                                List.of(), Map.of(ann, List.of("mail", "note")), List.of(), false));
+
+                String context = "seed %d, play %d".formatted(seed, play);
+                assertThat(site.disk.contains(SECRET)).as(context).isFalse();
+                expected.forEach((at, values) -> {
+                    values.entrySet()
+                            .removeIf(each ->
+                                    Set.of("mail", "note").contains(each.getKey())
+                                            && !Set.of("anonymous", "of ann")
+                                                    .contains(each.getValue()));
+                    assertThat(site.values(at, ann)).as(context).isEqualTo(values);
+                    Map<String, String> state = site.state(at);
+                    Map<String, String> before = Objects.requireNonNull(site.states.get(at));
+                    Stream.of(state, before).forEach(each -> each.remove(ann.toString()));
+                    assertThat(state).as(context).isEqualTo(before);
+                });
+                site.play(20, NAMES.subList(1, 4));
+            }
+        }
     }
 
     @Test
@@ -271,7 +367,8 @@ final class ErasureTest {
                             .orThrow()
                             .commit();
             Erasure erasure = site.graphs.erasure(site.graph.id(), "e");
-            site.store.transact(tx -> erasure.plan(tx, EntityKey.NodeKey.of("Person", SECRET)));
+            site.store.transact(tx ->
+                    erasure.plan(tx, RowSelection.of(EntityKey.NodeKey.of("Person", SECRET))));
             var restores = new AtomicInteger();
 
             var _ =

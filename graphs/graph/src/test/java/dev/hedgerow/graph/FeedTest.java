@@ -141,7 +141,8 @@ class FeedTest {
             Feed before = test.graph.feed(Branch.MAIN, start, 9, 1);
 
             Erasure erasure = test.graphs.erasure(test.graph.id(), "e");
-            test.store.transact(tx -> erasure.plan(tx, EntityKey.NodeKey.of("Person", "ann")));
+            test.store.transact(
+                    tx -> erasure.plan(tx, RowSelection.of(EntityKey.NodeKey.of("Person", "ann"))));
             assertThat(erasure.run("ann", _ -> {}, _ -> {})).isEmpty();
 
             // The offset would now skip bob.

@@ -4,7 +4,7 @@ import dev.hedgerow.api.Excerpts;
 import dev.hedgerow.api.Memory;
 import dev.hedgerow.api.MemoryEndpoints;
 import dev.hedgerow.cli.command.Confirmation;
-import dev.hedgerow.cli.command.HistoryCommands;
+import dev.hedgerow.cli.command.EraseCommand;
 import dev.hedgerow.cli.session.ScopeOptions;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.terminal.TextFormat;
@@ -107,7 +107,7 @@ public final class MemoryCommands {
             return 1;
         }
         var request = new MemoryEndpoints.EraseScopeRequest(graph, new Memory.EraseScope(scope));
-        return HistoryCommands.awaitErasure(
+        return EraseCommand.await(
                 session, session.server().call(MemoryEndpoints.ERASE_SCOPE, request).id());
     }
 

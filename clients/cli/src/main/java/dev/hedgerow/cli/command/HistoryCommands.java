@@ -8,15 +8,12 @@ import dev.hedgerow.cli.session.GraphAddress;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.session.UsageErrors;
 import dev.hedgerow.cli.terminal.CellFormat;
-import dev.hedgerow.cli.terminal.OperationOutputs;
 import dev.hedgerow.cli.terminal.ProgressBar;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.TextFormat;
 import dev.hedgerow.client.ClientException;
 import dev.hedgerow.client.GraphClient;
 import dev.hedgerow.client.GraphClient.Pick;
-import dev.hedgerow.kernel.Failure;
-import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -292,29 +289,5 @@ public final class HistoryCommands {
 
     private static String named(String revision) {
         return revision.startsWith("co_") ? revision : "the commit at " + revision;
-    }
-
-    @Command(name = "erase")
-    int erase(
-            @Parameters(paramLabel = "GRAPH") String graph,
-            @Parameters(paramLabel = "TYPE") String type,
-            @Parameters(arity = "1..*", paramLabel = "KEY") List<String> key,
-            @Option(names = "--yes") boolean yes)
-            throws IOException {
-        if (!yes
-                && !Confirmation.given(
-                        session, type + key, "its relationships from all history, permanently")) {
-            return 1;
-        }
-        return awaitErasure(session, session.server().graphs().erase(graph, type, key).id());
-    }
-
-    /** Watches an erasure, and returns the exit code. */
-    public static int awaitErasure(Session session, String id) {
-        int code = OperationCommands.watch(session, id);
-        // a script must not take a misspelt key for a completed erasure
-        return code == 0 && OperationOutputs.foundNothing(session.server().operations().show(id))
-                ? Failure.NOT_FOUND.kind().exitCode()
-                : code;
     }
 }

@@ -64,7 +64,8 @@ public final class OperationOutputs {
 
     private static boolean isEmpty(JsonNode report) {
         return !report.path("erased").asString().equals("the graph")
-                && report.path("removed").path("row versions").asLong(0) == 0;
+                && report.path("removed").path("row versions").asLong(0) == 0
+                && !report.path("removed").has("bans of returning nodes");
     }
 
     private static void printErasure(Terminal terminal, JsonNode report) {
@@ -82,14 +83,18 @@ public final class OperationOutputs {
                         .valueStream()
                         .map(JsonNode::asString)
                         .collect(Collectors.joining(", "));
-        table.row("files of", members.isEmpty() ? "this server" : members);
+        if (report.path("removed").has("operation records")) {
+            table.row("files of", members.isEmpty() ? "this server" : members);
+        }
         table.print(terminal);
         if (isEmpty(report)) {
             terminal.out()
                     .println(
                             "NO ROW WAS FOUND: it never existed, or was removed before. Check the name and the key.");
         }
-        terminal.out().println("Copies can remain in:");
+        if (!report.path("remaining").isEmpty()) {
+            terminal.out().println("Copies can remain in:");
+        }
         report.path("remaining")
                 .forEach(copy ->
                         terminal.out()

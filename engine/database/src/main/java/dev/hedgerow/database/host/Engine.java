@@ -99,7 +99,17 @@ public final class Engine {
         queries = new Queries(store, graphs, operations, settings, machine);
         parts = new GraphParts(store);
         replacement = new GraphReplacement(this, cells.link());
-        erase = new Erase(store, graphs, operations, queries, parts, replacement::purge);
+        erase =
+                new Erase(
+                        store,
+                        graphs,
+                        operations,
+                        queries,
+                        parts,
+                        new Erase.Replaced(
+                                replacement::purge,
+                                replacement::restorable,
+                                replacement::restorableHere));
         removeGraph = new RemoveGraph(this);
         deletion = new GraphDeletion(this, removeGraph, erase);
         compaction = new CompactGraph(store, graphs);

@@ -4,11 +4,12 @@ import dev.hedgerow.database.ErasureReport;
 import dev.hedgerow.database.ErasureReport.Copy;
 import dev.hedgerow.graph.ClonedGraphs;
 import dev.hedgerow.graph.DeletedGraphs;
-import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Erasure;
+import dev.hedgerow.graph.ErasurePreview;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.Graphs;
+import dev.hedgerow.graph.RowSelection;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
@@ -25,6 +26,7 @@ import dev.hedgerow.operations.Steps;
 import dev.hedgerow.operations.Target;
 import dev.hedgerow.query.Queries;
 import dev.hedgerow.schema.SchemaStep;
+import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Transaction;
 import java.time.Duration;
@@ -43,8 +45,8 @@ import java.util.function.Supplier;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Operation that erases a node, dropped types and properties, or a whole graph: from the rows of
- * the store, and then from the files of all members. Every step can be repeated.
+ * Operation that erases rows, dropped types and properties, or a whole graph: from the rows of the
+ * store, and then from the files of all members. Every step can be repeated.
  */
 public final class Erase implements OperationType<Erase.Request> {
     public static final String KIND = "erase";
@@ -64,18 +66,15 @@ public final class Erase implements OperationType<Erase.Request> {
     private final Queries queries;
     private final Copies copies;
     private final GraphParts parts;
-    private final BiFunction<GraphId, Steps, GraphReplacement.Purged> replaced;
+    private final Replaced replaced;
 
-    /**
-     * @param replaced see {@link GraphReplacement#purge}
-     */
     Erase(
             Store store,
             Graphs graphs,
             Operations operations,
             Queries queries,
             GraphParts parts,
-            BiFunction<GraphId, Steps, GraphReplacement.Purged> replaced) {
+            Replaced replaced) {
         this.replaced = replaced;
         this.parts = parts;
         this.store = store;
@@ -92,6 +91,12 @@ public final class Erase implements OperationType<Erase.Request> {
      * @param subject a description of what is erased
      */
     public record Request(String graph, String name, String erasure, String subject) {}
+
+    /** The graphs that a restore has replaced; see {@link GraphReplacement}. */
+    record Replaced(
+            BiFunction<GraphId, Steps, GraphReplacement.Purged> purge,
+            Function<GraphId, List<GraphId>> restorable,
+            BiFunction<Reader, GraphId, List<GraphId>> restorableHere) {}
 
     /** The result of the step that ends the erasure in the graph. */
     record Removed(Map<String, Long> versions) {}
@@ -113,12 +118,16 @@ public final class Erase implements OperationType<Erase.Request> {
                 Origin.of(steps.origin().actor(), steps.origin().tenant()).withParent(steps.id());
         graphs.erasure(graph.id(), id)
                 .plan(tx, branch, dropped)
-                .ifPresent(subject ->
-                        operations.enqueue(
-                                tx,
-                                this,
-                                new Request(graph.id().value(), graph.entry().name(), id, subject),
-                                origin));
+                .ifPresent(subject -> {
+                    requirePurged(replaced.restorableHere().apply(tx, graph.id()));
+                    var _ =
+                            operations.enqueue(
+                                    tx,
+                                    this,
+                                    new Request(
+                                            graph.id().value(), graph.entry().name(), id, subject),
+                                    origin);
+                });
     }
 
     /** The operation that {@link #afterDrop} has created. */
@@ -128,10 +137,29 @@ public final class Erase implements OperationType<Erase.Request> {
                 .map(Operation::id);
     }
 
-    /** Starts to erase a node with its relationships from every commit and every file. */
+    /** Starts to erase rows from every commit and every file. */
     public OperationId start(
-            Transaction tx, CatalogEntry graph, EntityKey.NodeKey node, String id, Origin origin) {
-        return start(tx, graph, erasure -> erasure.plan(tx, node), id, origin);
+            Transaction tx, CatalogEntry graph, RowSelection rows, String id, Origin origin) {
+        return start(tx, graph, erasure -> erasure.plan(tx, rows), id, origin);
+    }
+
+    /** Lists what such an erasure would remove, and changes nothing. */
+    public ErasurePreview preview(GraphId graph, RowSelection rows) {
+        CommitTimestamp upTo = store.versions().settle(_ -> {});
+        return graphs.erasure(graph, "")
+                .preview(
+                        rows,
+                        search -> {
+                            // mentions that accept nothing see each text
+                            var none =
+                                    new Erasure.Mentions(
+                                            _ -> false,
+                                            text -> {
+                                                search.accept(text);
+                                                return false;
+                                            });
+                            parts.all().forEach(part -> part.redact(graph, none, upTo));
+                        });
     }
 
     /**
@@ -209,6 +237,10 @@ public final class Erase implements OperationType<Erase.Request> {
         String actor = steps.origin().actor();
         if (!isWhole) {
             check(erasure, steps);
+            if (!step(steps, "search", Boolean.class, () -> search(graph, erasure, steps))) {
+                endUnchanged(request, erasure, steps);
+                return;
+            }
             Supplier<List<String>> rows =
                     () ->
                             erasure.run(
@@ -220,7 +252,7 @@ public final class Erase implements OperationType<Erase.Request> {
                     .forEach(note -> remaining.add(new Copy("commits", note)));
         }
         // after the checks, because an erasure that is rejected must destroy nothing
-        GraphReplacement.Purged purged = replaced.apply(graph, steps);
+        GraphReplacement.Purged purged = replaced.purge().apply(graph, steps);
         remaining.addAll(purged.remaining());
         var removed = new TreeMap<String, Long>();
         if (purged.graphs() > 0) {
@@ -236,6 +268,54 @@ public final class Erase implements OperationType<Erase.Request> {
         } finally {
             isWaitingForMembers.set(false);
         }
+    }
+
+    /** Whether there is anything to erase, and the erasure may begin. */
+    private boolean search(GraphId graph, Erasure erasure, Steps steps) {
+        if (!erasure.search(read -> steps.progress().at(read, "versions"), waiting(steps))
+                && !(erasure.isOfSelection() && eraseMentions(graph, false, erasure, steps) > 0)) {
+            return false;
+        }
+        List<GraphId> restorable = replaced.restorable().apply(graph);
+        if (!restorable.isEmpty()) {
+            CommitTimestamp upTo = settle(steps);
+            steps.commit("abandon", tx -> erasure.abandon(tx, upTo));
+        }
+        requirePurged(restorable);
+        return true;
+    }
+
+    /** A replaced graph has the only copy of the commits after a backup, so no erasure ends it. */
+    private static void requirePurged(List<GraphId> restorable) {
+        if (!restorable.isEmpty()) {
+            throw HedgerowException.of(
+                    Failure.CONFIRMATION_REQUIRED,
+                    "Nothing was erased, because "
+                            + stillThere(restorable.getLast())
+                            + ", and erase again");
+        }
+    }
+
+    private static String stillThere(GraphId replaced) {
+        return "%s, which a restore has replaced, can be undeleted: take what you need from it, run 'hedgerow graph delete %s --purge'"
+                .formatted(replaced, replaced);
+    }
+
+    private void endUnchanged(Request request, Erasure erasure, Steps steps) {
+        CommitTimestamp upTo = settle(steps);
+        long returning = steps.commit("abandon", Long.class, tx -> erasure.abandon(tx, upTo));
+        steps.output(
+                new ErasureReport(
+                        request.name(),
+                        request.subject(),
+                        returning == 0 ? Map.of() : Map.of(ErasureReport.BANS, returning),
+                        List.of(),
+                        replaced.restorable().apply(new GraphId(request.graph())).stream()
+                                .map(each ->
+                                        new Copy(
+                                                "replaced graph",
+                                                "not searched: " + stillThere(each)))
+                                .toList()));
     }
 
     private void finish(

@@ -42,8 +42,8 @@ import java.util.function.Function;
  * Intent#replace follows} as it does for a rename, and transfers the tokens.
  *
  * <p>A restored successor records all of its predecessors, in subspace 20. Their backups are its
- * own, and each of its erasures purges them. An empty successor has none of their rows, and records
- * none.
+ * own. Its erasures wait for the purge of those that can be undeleted, and purge the others. An
+ * empty successor has none of their rows, and records none.
  *
  * <pre>
  * 'replaced' graph predecessor  its deletion, epoch, last erasure or null, whether it is purged
@@ -57,6 +57,8 @@ public final class GraphReplacement {
     private static final String REPLACED = "replaced";
     private static final CellLink.Method<Purge, Fate> PURGE =
             new CellLink.Method<>("replaced.purge", Purge.class, Fate.class);
+    private static final CellLink.Method<Purge, Boolean> IS_RESTORABLE =
+            new CellLink.Method<>("replaced.restorable", Purge.class, Boolean.class);
     private static final CellLink.Method<GraphId, Boolean> IS_PURGING =
             new CellLink.Method<>("replaced.purging", GraphId.class, Boolean.class);
 
@@ -67,6 +69,12 @@ public final class GraphReplacement {
         this.engine = engine;
         this.link = link;
         link.serve(PURGE, this::beginPurge);
+        link.serve(
+                IS_RESTORABLE,
+                request ->
+                        engine.store()
+                                .transact(tx ->
+                                        isRestorable(tx, request.graph(), request.replaced())));
         link.serve(IS_PURGING, graph -> engine.operations().inFlight(Erase.of(graph)));
     }
 
@@ -333,17 +341,49 @@ public final class GraphReplacement {
         return new DeletedGraphs(engine.store(), engine.graphs());
     }
 
+    /** The predecessors that can still be undeleted, in any cell. */
+    List<GraphId> restorable(GraphId graph) {
+        return engine.store().transact(tx -> predecessors(tx, graph)).stream()
+                .filter(each ->
+                        !each.isPurged()
+                                && cell(each.graph())
+                                        .filter(cell ->
+                                                link.call(
+                                                        cell,
+                                                        IS_RESTORABLE,
+                                                        new Purge(
+                                                                each.graph(), each.replaced(), "")))
+                                        .isPresent())
+                .map(Predecessor::graph)
+                .toList();
+    }
+
+    /** Those in this cell. */
+    List<GraphId> restorableHere(Reader reader, GraphId graph) {
+        return predecessors(reader, graph).stream()
+                .filter(each -> isRestorable(reader, each.graph(), each.replaced()))
+                .map(Predecessor::graph)
+                .toList();
+    }
+
+    private boolean isRestorable(Reader reader, GraphId graph, CommitTimestamp replaced) {
+        return catalog().deletion(reader, graph).equals(Optional.of(replaced))
+                && catalog().find(reader, engine.graphs().lastEntry(graph)).isPresent();
+    }
+
+    private Optional<Integer> cell(GraphId id) {
+        return engine.store().transact(tx -> catalog().isOwned(tx, id))
+                ? Optional.of(link.self())
+                : engine.cells().directory().read(List.of(id)).stream()
+                        .map(Placement::cell)
+                        .filter(each -> link.refresh().peer(each).isPresent())
+                        .findFirst();
+    }
+
     private Begun begin(Predecessor predecessor, String actor) {
         GraphId id = predecessor.graph();
-        Optional<Integer> cell =
-                engine.store().transact(tx -> catalog().isOwned(tx, id))
-                        ? Optional.of(link.self())
-                        : engine.cells().directory().read(List.of(id)).stream()
-                                .map(Placement::cell)
-                                .filter(each -> link.refresh().peer(each).isPresent())
-                                .findFirst();
         var request = new Purge(id, predecessor.replaced(), actor);
-        return cell.map(each -> new Begun(id, each, link.call(each, PURGE, request)))
+        return cell(id).map(each -> new Begun(id, each, link.call(each, PURGE, request)))
                 .orElseGet(() -> new Begun(id, link.self(), Fate.UNREACHABLE));
     }
 

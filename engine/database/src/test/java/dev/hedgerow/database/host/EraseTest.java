@@ -13,6 +13,7 @@ import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.Graphs.CreateGraph;
+import dev.hedgerow.graph.RowSelection;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.WriteRequest;
 import dev.hedgerow.harness.SystemTier;
@@ -75,7 +76,10 @@ final class EraseTest {
                 operations,
                 new Queries(store, graphs, operations, settings, environment),
                 new GraphParts(store),
-                (_, _) -> new GraphReplacement.Purged(0, List.of()));
+                new Erase.Replaced(
+                        (_, _) -> new GraphReplacement.Purged(0, List.of()),
+                        _ -> List.of(),
+                        (_, _) -> List.of()));
     }
 
     /** Processes on one disk, one after another. Each opens the store again. */
@@ -151,8 +155,9 @@ final class EraseTest {
                                                     .erasure(id, "e")
                                                     .plan(
                                                             tx,
-                                                            EntityKey.NodeKey.of(
-                                                                    "Person", SECRET))),
+                                                            RowSelection.of(
+                                                                    EntityKey.NodeKey.of(
+                                                                            "Person", SECRET)))),
                                     origin));
         }
 

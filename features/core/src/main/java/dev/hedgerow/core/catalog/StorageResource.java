@@ -5,7 +5,6 @@ import dev.hedgerow.api.OfGraph;
 import dev.hedgerow.api.Operation;
 import dev.hedgerow.api.ServerStatus.Backup;
 import dev.hedgerow.api.StorageEndpoints;
-import dev.hedgerow.api.StorageEndpoints.EraseNodeRequest;
 import dev.hedgerow.api.StorageEndpoints.RetainGraphRequest;
 import dev.hedgerow.core.access.Authorizer;
 import dev.hedgerow.core.access.Principal;
@@ -21,7 +20,6 @@ import dev.hedgerow.database.host.CompactGraph;
 import dev.hedgerow.database.host.Copies;
 import dev.hedgerow.database.host.Engine;
 import dev.hedgerow.graph.Branch;
-import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.Graphs;
@@ -29,13 +27,10 @@ import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.kernel.LocalPaths;
-import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.kernel.PrivateFolders;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
-import dev.hedgerow.store.Transaction;
 import java.lang.System.Logger.Level;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -45,12 +40,10 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
-/**
- * What the store keeps: the retention, compaction and erasure of graphs, and backups of the server.
- */
+/** What the store keeps: the retention and compaction of graphs, and backups of the server. */
 public final class StorageResource {
     private static final String CHANGE_RETENTION = "change a retention";
-    private static final String ERASE_NODE = "erase a node";
+
     private static final String BACK_UP_SERVER = "back up the server";
 
     private static final int DAYS_MAX = 36_500;
@@ -100,9 +93,6 @@ public final class StorageResource {
                                                 .orElse("the whole history")),
                 Route.of(StorageEndpoints.COMPACT_GRAPH, this::compact)
                         .needs(Privilege.ADMINISTER, Actions.COMPACT),
-                Route.of(StorageEndpoints.ERASE_NODE, this::erase)
-                        .needs(Privilege.ADMINISTER, ERASE_NODE)
-                        .auditedByItself(),
                 Route.of(
                                 StorageEndpoints.BACK_UP_LOCALLY,
                                 (call, body) -> backup(call, body.directory(), checkPlace))
@@ -213,35 +203,6 @@ public final class StorageResource {
                                     new CompactGraph.Request(id.value()),
                                     principal.origin());
                 });
-    }
-
-    /** Starts to erase a node with its relationships from every commit and every file. */
-    private Operation erase(Call call, EraseNodeRequest request) {
-        Principal principal = call.principal();
-        String graph = request.graph();
-        var node = new EntityKey.NodeKey(request.body().type(), List.copyOf(request.body().key()));
-        // This wakes a hibernated graph.
-        var _ = authorizer.graph(principal, Privilege.ADMINISTER, ERASE_NODE, graph);
-        return operations.start(
-                call,
-                "erase %s\n%s".formatted(graph, node),
-                tx -> erase(tx, principal, graph, node));
-    }
-
-    /**
-     * Starts the erasure of a node in a transaction.
-     *
-     * @throws HedgerowException FORBIDDEN unless the caller administers all branches
-     */
-    public OperationId erase(
-            Transaction tx, Principal principal, String graph, EntityKey.NodeKey node) {
-        CatalogEntry entry = authorizer.whole(tx, principal, ERASE_NODE, graph);
-        String name = new Ids(engine.environment()).body();
-        OperationId id = engine.erase().start(tx, entry, node, name, principal.origin());
-        authorizer
-                .audit()
-                .record(tx, principal, ERASE_NODE, entry.name(), entry.id().value(), id.value());
-        return id;
     }
 
     /**

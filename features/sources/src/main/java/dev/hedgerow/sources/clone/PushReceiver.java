@@ -417,7 +417,7 @@ final class PushReceiver {
     private void commit(String branch, Patch first, Supplier<Patch> rest) {
         String id = graph.id().value();
         first.schema().ifPresent(text -> applySchema(branch, text));
-        var rows = List.of(RowSource.of("push", first.rows(rest)));
+        var rows = List.of(RowSource.of("push", graph.withoutErased(branch, first.rows(rest))));
         if (!first.rows().isEmpty() || !first.isLast()) {
             var _ =
                     core.loads()

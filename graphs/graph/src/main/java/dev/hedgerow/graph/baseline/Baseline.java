@@ -39,6 +39,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.StreamSupport;
@@ -171,16 +172,17 @@ public final class Baseline {
     /**
      * A hidden row without the values of some properties, whatever their schema version. Empty if
      * it has none.
+     *
+     * @param strip does the same for a stored row
      */
-    public static Optional<byte[]> without(byte[] hidden, Set<Integer> properties) {
+    public static Optional<byte[]> without(
+            byte[] hidden, Set<?> properties, Function<byte[], Optional<byte[]>> strip) {
         Map<Integer, Object> old = CODEC.decode(hidden);
         var row = new HashMap<>(old);
         row.computeIfPresent(
                 VALUES,
                 (_, values) ->
-                        TypeRowCodec.without(((Blob) values).bytes(), properties)
-                                .<Object>map(Blob::new)
-                                .orElse(values));
+                        strip.apply(((Blob) values).bytes()).<Object>map(Blob::new).orElse(values));
         row.computeIfPresent(OVERRULED, (_, _) -> decisions(old).without(properties).overruled());
         return row.equals(old) ? Optional.empty() : Optional.of(CODEC.encode(row));
     }

@@ -5,6 +5,7 @@ import dev.hedgerow.graph.ImportRequest.Identity;
 import dev.hedgerow.graph.baseline.Baseline;
 import dev.hedgerow.graph.baseline.Datasets;
 import dev.hedgerow.graph.baseline.RowParts;
+import dev.hedgerow.graph.storage.ErasedNodes;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.Property;
 import java.util.HashMap;
@@ -17,6 +18,7 @@ final class IdentityChecks {
     private final ImportRequest request;
     private final Datasets datasets;
     private final Baseline baseline;
+    private final ErasedNodes erased;
     private final Refusal refusal;
     private final Map<Integer, Optional<ConvertedKeys>> convertedKeys = new HashMap<>();
 
@@ -25,7 +27,8 @@ final class IdentityChecks {
         void add(MergedRow row, String problem, String fix);
     }
 
-    IdentityChecks(ImportRequest request, Datasets datasets, Refusal refusal) {
+    IdentityChecks(ImportRequest request, Datasets datasets, ErasedNodes erased, Refusal refusal) {
+        this.erased = erased;
         this.request = request;
         this.datasets = datasets;
         this.refusal = refusal;
@@ -34,6 +37,9 @@ final class IdentityChecks {
 
     /** Checks a row that only the files have. */
     void checkNew(MergedRow row, Map<Integer, Object> theirs) {
+        if (!erased.isEmpty() && erased.has(row.ref())) {
+            refusal.add(row, "was erased", ErasedNodes.fix(datasets.rows.key(row.ref())));
+        }
         EntityType type = row.type.type();
         convertedKeys
                 .computeIfAbsent(

@@ -23,6 +23,7 @@ import dev.hedgerow.graph.load.SourceLocations;
 import dev.hedgerow.graph.merge.ImportConflicts;
 import dev.hedgerow.graph.merge.ToOneRelationships.Version;
 import dev.hedgerow.graph.storage.BranchOverlay;
+import dev.hedgerow.graph.storage.ErasedNodes;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.Sizes;
@@ -100,6 +101,7 @@ final class ImportMerge implements AutoCloseable {
     ImportMerge(
             ImportRequest request,
             Datasets datasets,
+            ErasedNodes erased,
             FileRows files,
             ImportConflicts conflicts,
             SourceLocations locations,
@@ -113,7 +115,7 @@ final class ImportMerge implements AutoCloseable {
         rows = datasets.rows;
         baseline = datasets.baseline(request.files().after().name());
         writes = new ImportWrites(request, datasets, files.violations(), locations, out);
-        identities = new IdentityChecks(request, datasets, this::refuse);
+        identities = new IdentityChecks(request, datasets, erased, this::refuse);
         captions = new RowCaptions(rows, row -> ends(row).stream().map(this::read).toList());
         conflicts.nodesReturnAs(node -> outcomes.containsKey(node) ? read(node).base() : Map.of());
         hasReferences =

@@ -21,6 +21,7 @@ import dev.hedgerow.graph.migration.SchemaMigration;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.BranchSnapshot;
+import dev.hedgerow.graph.storage.ErasedNodes;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.graph.storage.RowMapper;
@@ -360,6 +361,7 @@ public final class Importer {
         private boolean isNewGraph(BranchSnapshot branch, RowMapper rows) {
             return branch.branch().number() == BranchRecord.MAIN
                     && branch.now().get(GraphKeys.firstImport(context.id())).isEmpty()
+                    && new ErasedNodes(branch.now(), context.id()).isEmpty()
                     && rows.all().stream()
                             .noneMatch(type ->
                                     branch.layers()
@@ -392,7 +394,14 @@ public final class Importer {
             var conflicts = new ImportConflicts(context, branch, request, rows.violations());
             try (rows;
                     var merge =
-                            new ImportMerge(request, datasets, rows, conflicts, locations, out)) {
+                            new ImportMerge(
+                                    request,
+                                    datasets,
+                                    new ErasedNodes(branch.now(), context.id()),
+                                    rows,
+                                    conflicts,
+                                    locations,
+                                    out)) {
                 merge.run(done -> {
                     compared = done;
                     written(0);

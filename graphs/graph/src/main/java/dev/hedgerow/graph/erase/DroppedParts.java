@@ -46,7 +46,10 @@ final class DroppedParts {
                 types.addAll(history.numbers(drop.type().number()));
             } else if (step instanceof SchemaStep.DropProperty drop) {
                 names.add(drop.type().name() + "." + drop.property().name());
-                properties.addAll(forms(drop));
+                properties.addAll(
+                        forms(
+                                new PropertyRef(drop.type().number(), drop.property().number()),
+                                drop.property().name()));
             }
         }
         // relationships of any time have the keys of their ends
@@ -78,17 +81,15 @@ final class DroppedParts {
      * The numbers that a property has had: before and after conversions and changes of the key, and
      * before an earlier drop. A property that had its name and was renamed is another one.
      */
-    private Set<PropertyRef> forms(SchemaStep.DropProperty drop) {
-        List<Integer> types = history.numbers(drop.type().number());
+    private Set<PropertyRef> forms(PropertyRef last, String name) {
+        List<Integer> types = history.numbers(last.type());
         List<EntityType> versions =
                 history.versions().stream()
                         .flatMap(schema ->
                                 types.stream().flatMap(type -> schema.find(type).stream()))
                         .toList();
         Set<List<PropertyRef>> links = links(versions);
-        Set<PropertyRef> own =
-                TypeHistory.connected(
-                        new PropertyRef(drop.type().number(), drop.property().number()), links);
+        Set<PropertyRef> own = TypeHistory.connected(last, links);
         var forms = new LinkedHashSet<>(own);
         var seen = new HashSet<>(own);
         // newest first, so a lineage is met under its last name
@@ -98,7 +99,7 @@ final class DroppedParts {
                 if (!seen.contains(ref)) {
                     Set<PropertyRef> other = TypeHistory.connected(ref, links);
                     seen.addAll(other);
-                    if (property.name().equals(drop.property().name())
+                    if (property.name().equals(name)
                             && versions.stream()
                                     .noneMatch(each -> hasAny(each, own) && hasAny(each, other))) {
                         forms.addAll(other);
@@ -108,6 +109,15 @@ final class DroppedParts {
         }
         forms.removeIf(form -> versions.stream().noneMatch(each -> hasAny(each, Set.of(form))));
         return forms;
+    }
+
+    /** The same under its newest name. */
+    Set<PropertyRef> forms(PropertyRef property) {
+        return history.of(property.type()).reversed().stream()
+                .flatMap(type -> type.shape().find(property.number()).stream())
+                .findFirst()
+                .map(each -> forms(property, each.name()))
+                .orElseThrow();
     }
 
     /** The pairs of properties of which one has got the values of the other. */

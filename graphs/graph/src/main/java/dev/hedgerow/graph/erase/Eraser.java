@@ -2,16 +2,19 @@ package dev.hedgerow.graph.erase;
 
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Counts;
-import dev.hedgerow.graph.EntityKey;
+import dev.hedgerow.graph.ErasurePreview;
+import dev.hedgerow.graph.RowSelection;
 import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.CommitCodec;
 import dev.hedgerow.graph.storage.CommitWriter;
+import dev.hedgerow.graph.storage.ErasedNodes;
 import dev.hedgerow.graph.storage.ErasedRows;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.GraphKeys;
+import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;
 import dev.hedgerow.graph.storage.Ref.NodeRef;
 import dev.hedgerow.graph.storage.RowMapper;
@@ -22,12 +25,12 @@ import dev.hedgerow.graph.write.ChangeSetReader;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.kernel.Violation;
-import dev.hedgerow.schema.OpenRow;
-import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.SchemaStep;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Transaction;
+import dev.hedgerow.store.Tuple;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -35,10 +38,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 
 /** One erasure of a graph, from its plan to its record in the log. */
 public final class Eraser {
@@ -62,27 +65,70 @@ public final class Eraser {
         this.id = id;
     }
 
-    /** Stores that a node is to be erased. Returns a description without its key. */
-    public String plan(Transaction tx, EntityKey.NodeKey key) {
-        Schema main =
-                graph.rows(BranchRecord.read(tx, graph.id(), Branch.MAIN).schemaVersion()).schema();
-        if (main.isOpen() && main.node(key.type()).isEmpty()) {
-            throw HedgerowException.of(
-                    Failure.INVALID_REQUEST,
-                    "Cannot erase by label in an open graph: pass 'Node' and the elementId(). For a deleted node, query an earlier commit to find it");
+    /** Stores that rows are to be erased. Returns a description without their keys. */
+    public String plan(Transaction tx, RowSelection rows) {
+        return plan(tx, new SelectedRows(graph, tx.snapshot()).subject(rows));
+    }
+
+    /** See {@code Erasure.preview}. */
+    public ErasurePreview preview(RowSelection rows, Consumer<Consumer<String>> otherTexts) {
+        Subject subject =
+                graph.store().transact(tx -> new SelectedRows(graph, tx.snapshot()).subject(rows));
+        var stored =
+                new StoredRows(
+                        graph,
+                        graph.store()
+                                .versions()
+                                .settle(_ -> ResourceAccount.current().checkpoint()));
+        TypeHistory schemas = schemas();
+        return new Occurrences(
+                        graph,
+                        schemas,
+                        stored,
+                        new NodeIdentity(graph, schemas).complete(subject, stored))
+                .find(otherTexts);
+    }
+
+    /** See {@code Erasure.search}. */
+    public boolean search(Subject planned, LongConsumer progress, Consumer<String> waiting) {
+        if (!planned.hasKeys()) {
+            return true;
         }
-        NodeRef node =
-                new NodeIdentity(graph, new TypeHistory(tx.snapshot(), graph)).parse(key, main);
-        RowMapper rows = graph.rows(main.version());
-        boolean isOpen = main.isOpen() && key.type().equals(OpenRow.NODE);
-        // a retired id is a hash of the values that the node once had
-        List<NodeRef> nodes =
-                isOpen && rows.key(node).key().getFirst() instanceof UUID own
-                        ? List.of(node, rows.retired(own))
-                        : List.of(node);
-        String description = isOpen ? "a node" : "a node of " + key.type();
-        return plan(
-                tx, new Subject(description, nodes, List.of(), List.of(), List.of(), List.of()));
+        var stored = new StoredRows(graph, graph.store().versions().settle(waiting));
+        Subject subject = withAllKeys(planned, stored, progress);
+        Traces traces = traces(subject);
+        return hasBegun(subject)
+                || Stream.<Ref>concat(subject.nodes().stream(), subject.edges().stream())
+                        .anyMatch(row -> stored.of(row).findAny().isPresent())
+                || !new EarlierValues(graph, schemas(), stored, subject.earlier()).isEmpty()
+                || (traces.hasKeys()
+                        && stored.spaces().stream()
+                                .anyMatch(space -> LogScrubber.lists(space, stored, traces)));
+    }
+
+    /**
+     * A repetition completes what an earlier erasure of a node has left, such as a locked archive.
+     */
+    private boolean hasBegun(Subject subject) {
+        try (var now = graph.store().snapshot()) {
+            return now.stream(ErasureKeys.removed(graph.id(), id)).iterator().hasNext()
+                    || (!subject.mayReturn()
+                            && subject.nodes().stream()
+                                    .anyMatch(new ErasedNodes(now, graph.id())::has));
+        }
+    }
+
+    /** See {@code Erasure.abandon}. */
+    public long abandon(Transaction tx, CommitTimestamp upTo) {
+        var erased = new ErasedNodes(tx, graph.id());
+        List<NodeRef> returning =
+                subject(tx).filter(Subject::mayReturn).stream()
+                        .flatMap(each -> each.nodes().stream())
+                        .filter(erased::has)
+                        .toList();
+        returning.forEach(node -> tx.delete(erased.key(node)));
+        tx.erase(ErasureKeys.subject(graph.id(), id), upTo);
+        return returning.size();
     }
 
     /** See {@code Erasure.plan}. */
@@ -158,10 +204,42 @@ public final class Eraser {
     public void run(
             Subject planned, String actor, LongConsumer progress, Consumer<String> waiting) {
         for (Optional<Subject> next = Optional.of(planned); next.isPresent(); ) {
-            Subject subject = withAllKeys(next.get(), progress, waiting);
+            var stored = new StoredRows(graph, graph.store().versions().settle(waiting));
+            Subject subject = withAllKeys(next.get(), stored, progress);
+            // Keys and names are stored first, because the rows that have them will be gone.
+            var _ = graph.store().transact(tx -> plan(tx, subject));
+            remember(subject, stored);
             scrub(subject, actor, progress, waiting);
             next = subject.next();
         }
+    }
+
+    /** Before the rows go, from which the ids of later imports are derived. */
+    private void remember(Subject subject, StoredRows stored) {
+        TypeHistory schemas = schemas();
+        RowMapper rows = graph.rows(schemas.versions().getLast().version());
+        Stream<NodeRef> nodes = subject.nodes().stream();
+        if (rows.schema().isOpen()) {
+            var unified = new UnifiedNodes(rows, schemas, stored);
+            nodes =
+                    nodes.filter(node -> rows.of(node).isOpen())
+                            .flatMap(node -> Stream.concat(Stream.of(node), unified.derived(node)));
+        }
+        nodes.distinct()
+                .gather(Gatherers.windowFixed(NODES_MAX))
+                .forEach(some ->
+                        graph.store()
+                                .transact(tx -> {
+                                    var erased = new ErasedNodes(tx.snapshot(), graph.id());
+                                    for (NodeRef node : some) {
+                                        if (subject.mayReturn()) {
+                                            tx.delete(erased.key(node));
+                                        } else {
+                                            tx.put(erased.key(node), Tuple.of());
+                                        }
+                                    }
+                                    return some;
+                                }));
     }
 
     private void scrub(
@@ -178,9 +256,13 @@ public final class Eraser {
         for (int pass = 0; pass < PASSES_MAX; pass++) {
             boolean wasAtAHead = deleteAtHeads(subject, actor);
             graph.store().transact(this::abortWriters);
-            var edits = new Edits(graph, id, !subject.nodes().isEmpty());
+            var edits = new Edits(graph, id, subject.hasKeys());
             CommitTimestamp upTo = graph.store().versions().settle(waiting);
-            if (!new ScrubPass(graph, traces(subject), edits, upTo, progress).run(message(subject))
+            var earlier =
+                    new EarlierValues(
+                            graph, schemas(), new StoredRows(graph, upTo), subject.earlier());
+            if (!new ScrubPass(graph, traces(subject), earlier, edits, upTo, progress)
+                            .run(message(subject))
                     && !wasAtAHead) {
                 return;
             }
@@ -196,20 +278,14 @@ public final class Eraser {
                         .formatted(subject.description()));
     }
 
-    /** Keys and names are stored first, because the rows that have them will be gone. */
-    private Subject withAllKeys(Subject planned, LongConsumer progress, Consumer<String> waiting) {
-        if (planned.nodes().isEmpty() && planned.batch().isEmpty()) {
+    private Subject withAllKeys(Subject planned, StoredRows stored, LongConsumer progress) {
+        if (!planned.hasKeys()) {
             return planned;
         }
-        CommitTimestamp upTo = graph.store().versions().settle(waiting);
-        long branches = graph.store().transact(tx -> GraphKeys.branchCount(tx, graph.id()));
         var identity = new NodeIdentity(graph, schemas());
-        Subject subject =
-                planned.batch().isPresent()
-                        ? identity.select(planned, branches, upTo, progress)
-                        : identity.complete(planned, branches, upTo);
-        var _ = graph.store().transact(tx -> plan(tx, subject));
-        return subject;
+        return planned.batch().isPresent()
+                ? identity.select(planned, stored, progress)
+                : identity.complete(planned, stored);
     }
 
     private static String message(Subject subject) {
@@ -238,18 +314,25 @@ public final class Eraser {
     }
 
     private boolean deleteAtHeads(Subject subject, String actor) {
-        List<List<NodeRef>> groups =
-                subject.nodes().stream()
-                        .gather(Gatherers.windowFixed(subject.batch().isPresent() ? NODES_MAX : 1))
+        List<Ref> all =
+                Stream.<Ref>concat(subject.nodes().stream(), subject.edges().stream()).toList();
+        // rows can depend on each other, so those of a query go together
+        List<List<Ref>> groups =
+                all.stream()
+                        .gather(
+                                Gatherers.windowFixed(
+                                        subject.batch().isPresent()
+                                                ? NODES_MAX
+                                                : Math.max(1, all.size())))
                         .toList();
         // a branch that forbids the deletion is found before another one has lost the node
-        for (List<NodeRef> nodes : groups) {
+        for (List<Ref> nodes : groups) {
             for (String name : graph.store().transact(this::branchNames)) {
                 var _ = graph.store().transact(tx -> deletion(tx, name, nodes).isPresent());
             }
         }
         boolean hasDeleted = false;
-        for (List<NodeRef> nodes : groups) {
+        for (List<Ref> nodes : groups) {
             for (String name : graph.store().transact(this::branchNames)) {
                 while (graph.store()
                         .transact(tx -> delete(tx, name, nodes, message(subject), actor))) {
@@ -264,7 +347,7 @@ public final class Eraser {
      * Commits the deletion of the nodes, or of a part of their relationships. False if none exists.
      */
     private boolean delete(
-            Transaction tx, String name, List<NodeRef> nodes, String message, String actor) {
+            Transaction tx, String name, List<Ref> nodes, String message, String actor) {
         Optional<ChangeSetCommit> deletion = deletion(tx, name, nodes);
         if (deletion.isPresent()) {
             int version = BranchRecord.read(tx, graph.id(), name).schemaVersion();
@@ -278,7 +361,7 @@ public final class Eraser {
     }
 
     /** Checked against the schema of the branch, and not yet written. */
-    private Optional<ChangeSetCommit> deletion(Transaction tx, String name, List<NodeRef> nodes) {
+    private Optional<ChangeSetCommit> deletion(Transaction tx, String name, List<Ref> nodes) {
         BranchRecord branch = BranchRecord.find(tx, graph.id(), name).orElse(null);
         if (branch == null) {
             return Optional.empty();
@@ -287,15 +370,20 @@ public final class Eraser {
         BranchOverlay layers = BranchOverlay.of(graph, branch, tx);
         var changes = new ChangeSet(rows.schema());
         var reader = new ChangeSetReader(layers, changes, rows);
-        List<NodeRef> present =
-                nodes.stream()
-                        .filter(node ->
-                                rows.schema().find(node.type()).isPresent() && reader.exists(node))
-                        .toList();
-        if (present.isEmpty()) {
+        var present = new ArrayList<NodeRef>();
+        var edges = new LinkedHashSet<EdgeRef>();
+        for (Ref row : nodes) {
+            if (rows.schema().find(row.type()).isPresent()
+                    && layers.get(space -> space.row(row)).isPresent()) {
+                switch (row) {
+                    case NodeRef node -> present.add(node);
+                    case EdgeRef edge -> edges.add(edge);
+                }
+            }
+        }
+        if (present.isEmpty() && edges.isEmpty()) {
             return Optional.empty();
         }
-        var edges = new LinkedHashSet<EdgeRef>();
         for (int i = 0; i < present.size() && edges.size() <= EDGES_MAX; i++) {
             edges.addAll(reader.edgesOf(present.get(i)));
         }

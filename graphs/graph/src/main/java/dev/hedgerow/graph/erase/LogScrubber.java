@@ -18,6 +18,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 
 /**
  * Removes erased rows from the log of one branch: from the changed keys and counts of its commits,
@@ -36,6 +38,9 @@ final class LogScrubber {
     private final BranchKeys space;
     private final String ownMessage;
     private boolean hasFound;
+
+    /** Whether the present entry lists a row that loses earlier values. */
+    private boolean hasChangedValues;
 
     LogScrubber(
             GraphContext graph,
@@ -70,6 +75,28 @@ final class LogScrubber {
         return hasFound;
     }
 
+    /** Whether a commit lists an erased row, also if the retention has removed its versions. */
+    static boolean lists(BranchKeys space, StoredRows stored, Traces traces) {
+        Stream<byte[]> inline =
+                stored.versions(space.log())
+                        .filter(StoredRows::isRow)
+                        .map(version ->
+                                new Entry(
+                                        version.key(),
+                                        version.value().orElseThrow(),
+                                        version.commit()))
+                        .filter(entry -> CommitCodec.chunksOf(space, entry).isEmpty())
+                        .map(CommitCodec::inline);
+        Stream<byte[]> chunks =
+                stored.versions(space.chunks())
+                        .filter(StoredRows::isRow)
+                        .map(chunk -> Tuple.decode(chunk.value().orElseThrow()).bytes(0));
+        return Stream.concat(inline, chunks)
+                .anyMatch(keys ->
+                        StreamSupport.stream(CommitCodec.decode(keys).spliterator(), false)
+                                .anyMatch(key -> traces.has(key.ref())));
+    }
+
     private void scrubOrphan(Version chunk) {
         chunk.value()
                 .flatMap(value -> split(Tuple.decode(value).bytes(0)))
@@ -92,7 +119,10 @@ final class LogScrubber {
         var kept = new ArrayList<ChangedKey>();
         var erased = new ArrayList<ChangedKey>();
         CommitCodec.decode(encoded)
-                .forEach(key -> (traces.has(key.ref()) ? erased : kept).add(key));
+                .forEach(key -> {
+                    (traces.has(key.ref()) ? erased : kept).add(key);
+                    hasChangedValues |= traces.changes(key.ref());
+                });
         hasFound |= !erased.isEmpty();
         return erased.isEmpty()
                 ? Optional.empty()
@@ -121,6 +151,7 @@ final class LogScrubber {
         }
 
         void scrub() {
+            hasChangedValues = false;
             Optional<KeyRange> chunks = CommitCodec.chunksOf(space, entry);
             if (traces.hasRows() && chunks.isEmpty()) {
                 split(CommitCodec.inline(entry)).ifPresent(keys -> edit(keys, Optional.empty()));
@@ -137,7 +168,8 @@ final class LogScrubber {
             }
             String message = commit.message();
             boolean tells =
-                    traces.isNamedIn(message)
+                    hasChangedValues
+                            || traces.isNamedIn(message)
                             || (commit.counts().total() > 0 && traces.isSetBy(message));
             String kept = tells ? message() : message;
             if (!isEdited && !(kept.equals(message) && provenance.equals(commit.provenance()))) {

@@ -14,10 +14,11 @@ import dev.hedgerow.graph.storage.EntityKeyCodec;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.graph.storage.KeyParser;
+import dev.hedgerow.graph.storage.Ref;
+import dev.hedgerow.graph.storage.Ref.EdgeRef;
 import dev.hedgerow.graph.storage.Ref.NodeRef;
 import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.TypeRowCodec;
-import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.Constraint;
 import dev.hedgerow.schema.EntityType;
@@ -32,6 +33,7 @@ import dev.hedgerow.store.Tuple;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -39,11 +41,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -84,11 +86,124 @@ final class NodeIdentity {
         throw Objects.requireNonNull(first);
     }
 
-    /** The subject with the keys that its node has had in other types, and with all its names. */
-    Subject complete(Subject subject, long branches, CommitTimestamp upTo) {
-        NodeRef first = subject.nodes().getFirst();
-        var nodes = new LinkedHashSet<>(subject.nodes());
-        nodes.addAll(namesakes(first));
+    /** The subject with the other keys and ids of its rows, and with all their names. */
+    Subject complete(Subject subject, StoredRows stored) {
+        var notes = new LinkedHashSet<>(subject.notes());
+        Set<NodeRef> nodes = lineage(subject.nodes(), stored, notes);
+        var earlier = new LinkedHashMap<Ref, Subject.Earlier>();
+        subject.earlier()
+                .forEach(each ->
+                        forms(each, stored, notes)
+                                .forEach(form ->
+                                        earlier.merge(form.row(), form, Subject.Earlier::and)));
+        for (Ref edge :
+                Stream.concat(subject.edges().stream(), earlier.keySet().stream())
+                        .filter(EdgeRef.class::isInstance)
+                        .toList()) {
+            if (schemas.numbers(edge.type()).size() > 1) {
+                notes.add(
+                        "Commits from before a change of a key have other rows of %s, which stay. Erase one of their nodes to reach them."
+                                .formatted(schemas.of(edge.type()).getLast().name()));
+            }
+        }
+        var words = new LinkedHashSet<>(subject.words());
+        new EarlierValues(graph, schemas, stored, List.copyOf(earlier.values()))
+                .strings()
+                .filter(word -> word.length() <= WORD_MAX)
+                .takeWhile(_ -> words.size() <= WORDS_MAX)
+                .forEach(words::add);
+        nodes.forEach(node -> addNames(node, stored, words));
+        if (words.size() > WORDS_MAX) {
+            notes.add(
+                    "The rows had more than %d names and unique values, so messages that contain only the others are not erased."
+                            .formatted(WORDS_MAX));
+        }
+        datasets(nodes)
+                .forEach(name ->
+                        notes.add(
+                                "The files of dataset '%s' had an erased node. Remove it from them."
+                                        .formatted(name)));
+        return subject.with(
+                nodes,
+                List.copyOf(earlier.values()),
+                words.stream().limit(WORDS_MAX).toList(),
+                List.copyOf(notes));
+    }
+
+    /** The same values under the row's other keys, and from before conversions. */
+    private Stream<Subject.Earlier> forms(
+            Subject.Earlier values, StoredRows stored, Set<String> notes) {
+        Ref row = values.row();
+        Set<? extends Ref> rows =
+                row instanceof NodeRef node ? lineage(List.of(node), stored, notes) : Set.of(row);
+        var dropped = new DroppedParts(graph, schemas);
+        List<Subject.PropertyRef> forms =
+                values.numbers().stream()
+                        .flatMap(number ->
+                                dropped.forms(new Subject.PropertyRef(row.type(), number)).stream())
+                        .toList();
+        if (forms.stream()
+                .anyMatch(form ->
+                        schemas.of(form.type()).getLast().key().stream()
+                                .anyMatch(part -> part.number() == form.number()))) {
+            notes.add(
+                    "Earlier commits use one of the properties as a key, so they keep its values. Erase the whole row to reach them.");
+        }
+        return rows.stream()
+                .filter(each -> values.names().isEmpty() || each.type() == row.type())
+                .map(each ->
+                        new Subject.Earlier(
+                                each,
+                                forms.stream()
+                                        .filter(form -> form.type() == each.type())
+                                        .map(Subject.PropertyRef::number)
+                                        .filter(number ->
+                                                schemas.of(each.type()).getLast().key().stream()
+                                                        .noneMatch(part -> part.number() == number))
+                                        .distinct()
+                                        .toList(),
+                                values.names()));
+    }
+
+    /** Nodes with the keys that they have had in other types, or with their other ids. */
+    private Set<NodeRef> lineage(List<NodeRef> given, StoredRows stored, Set<String> notes) {
+        RowMapper rows = graph.rows(schemas.versions().getLast().version());
+        var nodes = new LinkedHashSet<NodeRef>();
+        if (rows.schema().isOpen()) {
+            var unified = new UnifiedNodes(rows, schemas, stored);
+            for (NodeRef node : unified.of(given)) {
+                nodes.add(node);
+                // a retired id is a hash of the values that the node once had
+                if (rows.of(node).isOpen()) {
+                    nodes.add(rows.retired((UUID) rows.key(node).key().getFirst()));
+                }
+            }
+            unified.note().ifPresent(notes::add);
+            return nodes;
+        }
+        nodes.addAll(given);
+        given.forEach(node -> nodes.addAll(namesakes(node)));
+        followCopies(nodes, stored);
+        given.stream()
+                .map(NodeRef::type)
+                .distinct()
+                .flatMap(type -> schemas.numbers(type).stream())
+                .map(type -> schemas.of(type).getLast())
+                .filter(type -> ofType(nodes, type).isEmpty())
+                .forEach(type ->
+                        notes.add(
+                                "Some commits have %s with the key %s. This node cannot be identified in them, so none of their nodes are erased."
+                                        .formatted(
+                                                type.name(),
+                                                type.key().isEmpty()
+                                                        ? "of generated ids"
+                                                        : type.key().stream()
+                                                                .map(Property::name)
+                                                                .toList())));
+        return nodes;
+    }
+
+    private void followCopies(Set<NodeRef> nodes, StoredRows stored) {
         // the copies form trees, and none is followed back to where the search came from
         var unvisited = new ArrayList<>(schemas.copies());
         for (int known = 0; known < nodes.size(); ) {
@@ -97,54 +212,17 @@ final class NodeIdentity {
                 List<NodeRef> earlier = ofType(nodes, copy.before());
                 List<NodeRef> later = ofType(nodes, copy.after());
                 if (!earlier.isEmpty() || !later.isEmpty()) {
-                    var search = new Search(copy, branches, upTo);
+                    var search = new Search(copy, stored);
                     nodes.addAll(
                             later.isEmpty() ? search.copiesOf(earlier) : search.originsOf(later));
                     unvisited.remove(copy);
                 }
             }
         }
-        var words = new LinkedHashSet<>(subject.words());
-        nodes.forEach(node -> addNames(node, branches, upTo, words));
-        Stream<String> notes =
-                schemas.numbers(first.type()).stream()
-                        .map(type -> schemas.of(type).getLast())
-                        .filter(type -> ofType(nodes, type).isEmpty())
-                        .map(type ->
-                                "Some commits have %s with the key %s. This node cannot be identified in them, so none of their nodes are erased."
-                                        .formatted(
-                                                type.name(),
-                                                type.key().isEmpty()
-                                                        ? "of generated ids"
-                                                        : type.key().stream()
-                                                                .map(Property::name)
-                                                                .toList()));
-        Optional<String> unsearched =
-                Optional.of(
-                                "The node had more than %d names and unique values, so messages that contain only the older ones are not erased."
-                                        .formatted(WORDS_MAX))
-                        .filter(_ -> words.size() > WORDS_MAX);
-        return new Subject(
-                subject.description(),
-                List.copyOf(nodes),
-                List.of(),
-                List.of(),
-                words.stream().limit(WORDS_MAX).toList(),
-                Stream.of(
-                                subject.notes().stream(),
-                                notes,
-                                unsearched.stream(),
-                                datasets(nodes).stream()
-                                        .map(
-                                                "The files of dataset '%s' had this node. Remove it from them, or the next import brings it back."
-                                                        ::formatted))
-                        .flatMap(each -> each)
-                        .distinct()
-                        .toList());
     }
 
     /** Fills the batch of a subject from the versions of all branches, including deleted ones. */
-    Subject select(Subject subject, long branches, CommitTimestamp upTo, LongConsumer progress) {
+    Subject select(Subject subject, StoredRows stored, LongConsumer progress) {
         NodeSelection wanted = subject.batch().orElseThrow().selection();
         RowMapper rows = graph.rows(schemas.versions().getLast().version());
         int type = rows.schema().node(OpenRow.NODE).orElseThrow().number();
@@ -152,8 +230,8 @@ final class NodeIdentity {
         var words = new LinkedHashSet<>(subject.words());
         var texts = new LinkedHashSet<String>();
         long scanned = 0;
-        for (long branch = 0; branch < branches; branch++) {
-            var versions = stored(new BranchKeys(graph.id(), branch).nodes(type), upTo).iterator();
+        for (BranchKeys space : stored.spaces()) {
+            var versions = stored.versions(space.nodes(type)).filter(StoredRows::isRow).iterator();
             while (nodes.size() < Subject.Batch.NODES_MAX && versions.hasNext()) {
                 if (scanned++ % ScrubPass.VERSIONS_PER_CHECK == 0) {
                     progress.accept(scanned);
@@ -185,14 +263,8 @@ final class NodeIdentity {
                     "Messages were searched for only %d of the erased names and strings."
                             .formatted(WORDS_MAX));
         }
-        return new Subject(
-                subject.description(),
-                List.copyOf(nodes),
-                List.of(),
-                List.of(),
-                words.stream().limit(WORDS_MAX).toList(),
-                List.copyOf(notes),
-                subject.batch());
+        return subject.with(
+                nodes, List.of(), words.stream().limit(WORDS_MAX).toList(), List.copyOf(notes));
     }
 
     /** The datasets that have imported one of the nodes, on any branch. */
@@ -221,7 +293,7 @@ final class NodeIdentity {
     }
 
     /** The names and unique strings in every version of a node, also on deleted branches. */
-    private void addNames(NodeRef node, long branches, CommitTimestamp upTo, Set<String> words) {
+    private void addNames(NodeRef node, StoredRows stored, Set<String> words) {
         var numbers = new HashSet<Integer>();
         var names = new HashSet<>(List.of(NAME));
         for (EntityType type : schemas.of(node.type())) {
@@ -233,13 +305,11 @@ final class NodeIdentity {
                                 () -> numbers.addAll(unique.properties()));
             }
         }
-        for (long branch = 0; branch < branches; branch++) {
-            stored(KeyRange.single(new BranchKeys(graph.id(), branch).node(node)), upTo)
-                    .flatMap(version -> names(node, version.value().orElseThrow(), numbers, names))
-                    .filter(word -> word.length() <= WORD_MAX)
-                    .takeWhile(_ -> words.size() <= WORDS_MAX)
-                    .forEach(words::add);
-        }
+        stored.of(node)
+                .flatMap(version -> names(node, version, numbers, names))
+                .filter(word -> word.length() <= WORD_MAX)
+                .takeWhile(_ -> words.size() <= WORDS_MAX)
+                .forEach(words::add);
     }
 
     private Stream<String> names(
@@ -262,25 +332,19 @@ final class NodeIdentity {
                 .map(String::valueOf);
     }
 
-    /** The versions that are not deletions; the newest of each key comes first. */
-    private Stream<Version> stored(KeyRange range, CommitTimestamp upTo) {
-        return StreamSupport.stream(graph.store().versions().scan(range, upTo).spliterator(), false)
-                .filter(version -> version.value().filter(row -> row.length > 0).isPresent());
-    }
-
     private static List<NodeRef> ofType(Set<NodeRef> nodes, EntityType type) {
         return nodes.stream().filter(node -> node.type() == type.number()).toList();
     }
 
     /** The nodes with the same key in types that were dropped under the same name. */
     private List<NodeRef> namesakes(NodeRef node) {
-        List<Object> key = newest(node.type()).key(node).key();
+        List<Object> key = schemas.newest(graph, node.type()).key(node).key();
         var nodes = new ArrayList<NodeRef>();
         for (int type : schemas.namesakes(node.type())) {
             EntityType other = schemas.of(type).getLast();
             if (other.key().isEmpty()) {
                 nodes.add(new NodeRef(type, node.key()));
-            } else if (newest(type).of(other).check().key(key, other.name())
+            } else if (schemas.newest(graph, type).of(other).check().key(key, other.name())
                     instanceof RowCheck.Key(List<Object> values)) {
                 nodes.add(new NodeRef(type, EntityKeyCodec.encode(other.key(), values)));
             }
@@ -288,20 +352,10 @@ final class NodeIdentity {
         return nodes;
     }
 
-    private RowMapper newest(int type) {
-        return graph.rows(
-                schemas.versions().reversed().stream()
-                        .filter(schema -> schema.find(type).isPresent())
-                        .findFirst()
-                        .orElseThrow()
-                        .version());
-    }
-
     /** Follows nodes through one copy, in the rows of all branches. */
     private final class Search {
         private final Copy copy;
-        private final long branches;
-        private final CommitTimestamp upTo;
+        private final StoredRows stored;
         private final RowMapper old;
         private final RowConverter keys;
         private final RowConverter rows;
@@ -309,10 +363,9 @@ final class NodeIdentity {
         /** Whether the old key alone determines the new one. */
         private final boolean keepsIdentity;
 
-        Search(Copy copy, long branches, CommitTimestamp upTo) {
+        Search(Copy copy, StoredRows stored) {
             this.copy = copy;
-            this.branches = branches;
-            this.upTo = upTo;
+            this.stored = stored;
             old = graph.rows(copy.version());
             keys =
                     new RowConverter(
@@ -384,8 +437,9 @@ final class NodeIdentity {
             }
             Map<Integer, Object> converted = rows.convert(values(version));
             var firsts = new ArrayList<byte[]>();
-            for (long branch = 0; branch < branches; branch++) {
-                stored(KeyRange.single(new BranchKeys(graph.id(), branch).node(later)), upTo)
+            for (BranchKeys space : stored.spaces()) {
+                stored.versions(KeyRange.single(space.node(later)))
+                        .filter(StoredRows::isRow)
                         .reduce((_, older) -> older)
                         .ifPresent(first -> firsts.add(first.value().orElseThrow()));
             }
@@ -395,11 +449,11 @@ final class NodeIdentity {
         }
 
         private boolean agrees(Map<Integer, Object> converted, byte[] row) {
-            Map<Integer, @Nullable Object> stored = TypeRowCodec.elements(row);
+            Map<Integer, @Nullable Object> elements = TypeRowCodec.elements(row);
             return copy.after().properties().stream()
                     .allMatch(property -> {
                         Object ours = converted.get(property.number());
-                        Object theirs = stored.get(property.number());
+                        Object theirs = elements.get(property.number());
                         return ours == null
                                 || theirs == null
                                 || (!(ours instanceof RowConverter.Failed)
@@ -413,9 +467,7 @@ final class NodeIdentity {
         }
 
         private void each(Function<BranchKeys, KeyRange> range, Consumer<Version> visit) {
-            for (long branch = 0; branch < branches; branch++) {
-                stored(range.apply(new BranchKeys(graph.id(), branch)), upTo).forEach(visit);
-            }
+            stored.rows(range).forEach(visit);
         }
     }
 }

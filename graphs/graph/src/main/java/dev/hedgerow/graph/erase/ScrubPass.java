@@ -35,6 +35,7 @@ final class ScrubPass {
 
     private final GraphContext graph;
     private final Traces traces;
+    private final EarlierValues earlier;
     private final Edits edits;
     private final CommitTimestamp upTo;
     private final LongConsumer progress;
@@ -47,11 +48,13 @@ final class ScrubPass {
     ScrubPass(
             GraphContext graph,
             Traces traces,
+            EarlierValues earlier,
             Edits edits,
             CommitTimestamp upTo,
             LongConsumer progress) {
         this.graph = graph;
         this.traces = traces;
+        this.earlier = earlier;
         this.edits = edits;
         this.upTo = upTo;
         this.progress = progress;
@@ -126,10 +129,16 @@ final class ScrubPass {
         if (traces.hasType(number)) {
             erase(space.ofType("c", number), INDEXES, _ -> true);
             erase(space.ofType("z", number), INDEXES, _ -> true);
-        } else if (!traces.hasNodes() || number == Schema.DATASET.number()) {
+        } else if (!traces.hasKeys() || number == Schema.DATASET.number()) {
             for (Version version : versions(space.rows(type))) {
                 version.value()
                         .flatMap(row -> traces.stripped(GraphKeys.ref(type, version.key()), row))
+                        .ifPresent(row -> rewrite(ROWS, version, Optional.of(row)));
+            }
+        } else if (traces.changesRowsOf(number)) {
+            for (Version version : versions(space.rows(type))) {
+                version.value()
+                        .flatMap(row -> earlier.stripped(GraphKeys.ref(type, version.key()), row))
                         .ifPresent(row -> rewrite(ROWS, version, Optional.of(row)));
             }
         }
@@ -142,10 +151,10 @@ final class ScrubPass {
         erase(
                 space.ofType("x", number),
                 INDEXES,
-                key -> hasRule(number, key) || traces.has(GraphKeys.indexed(type, key)));
+                key -> hasRule(number, key) || isErased(GraphKeys.indexed(type, key), key));
         for (Version version : versions(space.ofType("y", number))) {
             boolean namesRow =
-                    traces.hasNodes()
+                    traces.hasKeys()
                             && version.value()
                                     .map(Tuple::decode)
                                     .filter(filled -> filled.size() > 1 && !filled.isNull(1))
@@ -175,6 +184,10 @@ final class ScrubPass {
         }
     }
 
+    private boolean isErased(Ref row, Key entry) {
+        return traces.has(row) || earlier.isOutdated(row, entry);
+    }
+
     private boolean hasRule(int type, Key key) {
         return traces.hasRule(type, GraphKeys.inBranch(key).number(2));
     }
@@ -185,7 +198,7 @@ final class ScrubPass {
      */
     private void scrubUniques(BranchKeys space, EntityType type, Optional<Segment> ancestors) {
         KeyRange all = space.ofType("u", type.number());
-        if (!traces.hasNodes()) {
+        if (!traces.hasKeys()) {
             erase(all, INDEXES, key -> hasRule(type.number(), key));
             return;
         }
@@ -203,8 +216,11 @@ final class ScrubPass {
                     version.value()
                             .filter(value -> value.length > 0)
                             .map(value -> Ref.of(type, Tuple.decode(value)));
-            holder.filter(traces::has).ifPresent(_ -> own.add(version));
-            isShared |= holder.filter(ref -> !traces.has(ref)).isPresent();
+            boolean isOwn = holder.filter(ref -> isErased(ref, version.key())).isPresent();
+            if (isOwn) {
+                own.add(version);
+            }
+            isShared |= holder.isPresent() && !isOwn;
         }
         scrubUnique(key, own, isShared, ancestors);
     }

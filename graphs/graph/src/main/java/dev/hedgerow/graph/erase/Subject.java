@@ -1,22 +1,28 @@
 package dev.hedgerow.graph.erase;
 
 import dev.hedgerow.graph.NodeSelection;
+import dev.hedgerow.graph.storage.Ref;
+import dev.hedgerow.graph.storage.Ref.EdgeRef;
 import dev.hedgerow.graph.storage.Ref.NodeRef;
 import dev.hedgerow.store.Tuple;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * What an erasure removes, by the numbers of the schema.
  *
  * @param description without a key, such as {@code a node of Customer}
- * @param nodes one node, with each key that it has had; or the nodes of the batch
+ * @param nodes with each key that they have had; or the nodes of the batch
  * @param types with all their rows
  * @param words the values besides its keys by which people have known the node
  * @param notes what the erasure cannot reach, for its report
  * @param batch present if a selection finds the nodes
+ * @param edges relationships whose nodes stay
+ * @param mayReturn whether imports and pushes may create the nodes again
  */
 public record Subject(
         String description,
@@ -25,8 +31,13 @@ public record Subject(
         List<PropertyRef> properties,
         List<String> words,
         List<String> notes,
-        Optional<Batch> batch) {
+        Optional<Batch> batch,
+        List<EdgeRef> edges,
+        List<Earlier> earlier,
+        boolean mayReturn) {
     public Subject {
+        edges = List.copyOf(edges);
+        earlier = List.copyOf(earlier);
         nodes = List.copyOf(nodes);
         types = List.copyOf(types);
         properties = List.copyOf(properties);
@@ -41,7 +52,96 @@ public record Subject(
             List<PropertyRef> properties,
             List<String> words,
             List<String> notes) {
-        this(description, nodes, types, properties, words, notes, Optional.empty());
+        this(
+                description,
+                nodes,
+                types,
+                properties,
+                words,
+                notes,
+                Optional.empty(),
+                List.of(),
+                List.of(),
+                false);
+    }
+
+    /** The nodes that a selection finds. */
+    public static Subject of(String description, NodeSelection nodes, List<String> words) {
+        return new Subject(
+                description,
+                List.of(),
+                List.of(),
+                List.of(),
+                words,
+                List.of(),
+                Optional.of(new Batch(nodes, true)),
+                List.of(),
+                List.of(),
+                false);
+    }
+
+    /** With what a search of the history has found. */
+    Subject with(
+            Collection<NodeRef> allNodes,
+            List<Earlier> allEarlier,
+            List<String> allWords,
+            List<String> allNotes) {
+        return new Subject(
+                description,
+                List.copyOf(allNodes),
+                types,
+                properties,
+                allWords,
+                allNotes,
+                batch,
+                edges,
+                allEarlier,
+                mayReturn);
+    }
+
+    /** Whether it names rows, and not types and properties. */
+    boolean hasKeys() {
+        return types.isEmpty() && properties.isEmpty();
+    }
+
+    /**
+     * The values of a row that differ from those which it has on main.
+     *
+     * @param numbers of the properties in a typed graph
+     * @param names of the properties in an open graph
+     */
+    public record Earlier(Ref row, List<Integer> numbers, List<String> names) {
+        Earlier and(Earlier other) {
+            return new Earlier(
+                    row,
+                    Stream.concat(numbers.stream(), other.numbers.stream()).distinct().toList(),
+                    Stream.concat(names.stream(), other.names.stream()).distinct().toList());
+        }
+
+        private Tuple encode() {
+            return Tuple.of(Subject.encode(row), Tuple.ofAll(numbers), Tuple.ofAll(names));
+        }
+
+        private static Earlier decode(Tuple stored) {
+            return new Earlier(
+                    ref(stored.tuple(0)),
+                    list(stored.tuple(1), Subject::integer),
+                    list(stored.tuple(2), Tuple::string));
+        }
+    }
+
+    private static Tuple encode(Ref row) {
+        return switch (row) {
+            case NodeRef node -> Tuple.of(node.type(), node.key());
+            case EdgeRef edge -> Tuple.of(edge.type(), edge.key(), edge.from(), edge.to());
+        };
+    }
+
+    private static Ref ref(Tuple stored) {
+        return stored.size() == 2
+                ? new NodeRef(integer(stored, 0), stored.tuple(1))
+                : new EdgeRef(
+                        integer(stored, 0), stored.tuple(2), stored.tuple(3), stored.tuple(1));
     }
 
     /** A subject must fit into one row, so a large selection is erased in batches. */
@@ -75,7 +175,10 @@ public record Subject(
                                 properties,
                                 words,
                                 notes,
-                                Optional.of(new Batch(full.selection(), false))));
+                                Optional.of(new Batch(full.selection(), false)),
+                                edges,
+                                earlier,
+                                mayReturn));
     }
 
     /** A property of a type. */
@@ -84,7 +187,7 @@ public record Subject(
     Tuple encode() {
         return Tuple.of(
                 description,
-                Tuple.ofAll(nodes.stream().map(node -> Tuple.of(node.type(), node.key())).toList()),
+                Tuple.ofAll(nodes.stream().map(Subject::encode).toList()),
                 Tuple.ofAll(types),
                 Tuple.ofAll(
                         properties.stream()
@@ -92,15 +195,16 @@ public record Subject(
                                 .toList()),
                 Tuple.ofAll(words),
                 Tuple.ofAll(notes),
-                batch.map(Batch::encode).orElse(null));
+                batch.map(Batch::encode).orElse(null),
+                Tuple.ofAll(edges.stream().map(Subject::encode).toList()),
+                Tuple.ofAll(earlier.stream().map(Earlier::encode).toList()),
+                mayReturn);
     }
 
     static Subject decode(Tuple row) {
         return new Subject(
                 row.string(0),
-                list(
-                        row.tuple(1),
-                        (all, i) -> new NodeRef(integer(all.tuple(i), 0), all.tuple(i).tuple(1))),
+                list(row.tuple(1), (all, i) -> (NodeRef) ref(all.tuple(i))),
                 list(row.tuple(2), Subject::integer),
                 list(
                         row.tuple(3),
@@ -109,7 +213,14 @@ public record Subject(
                                         integer(all.tuple(i), 0), integer(all.tuple(i), 1))),
                 list(row.tuple(4), Tuple::string),
                 list(row.tuple(5), Tuple::string),
-                row.isNull(6) ? Optional.empty() : Optional.of(Batch.decode(row.tuple(6))));
+                row.isNull(6) ? Optional.empty() : Optional.of(Batch.decode(row.tuple(6))),
+                row.isNull(7)
+                        ? List.of()
+                        : list(row.tuple(7), (all, i) -> (EdgeRef) ref(all.tuple(i))),
+                row.isNull(8)
+                        ? List.of()
+                        : list(row.tuple(8), (all, i) -> Earlier.decode(all.tuple(i))),
+                !row.isNull(9) && row.bool(9));
     }
 
     private static <T> List<T> list(Tuple all, BiFunction<Tuple, Integer, T> element) {

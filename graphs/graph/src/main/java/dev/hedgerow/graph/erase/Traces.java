@@ -18,37 +18,30 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Recognizes a {@link Subject} in keys, rows and texts. */
 public final class Traces {
-    /**
-     * A shorter key, such as {@code 1}, is a word of too many texts that have nothing to do with
-     * it.
-     */
-    private static final int WORD_MIN = 4;
-
-    private static final Pattern SPACES = Pattern.compile("\\s+");
-
     private final Subject subject;
-    private final Set<NodeRef> nodes;
+    private final Set<Ref> rows = new HashSet<>();
+    private final Set<Ref> changed = new HashSet<>();
     private final Map<Integer, EntityType> affected = new TreeMap<>();
     private final Map<Integer, Set<Integer>> properties = new HashMap<>();
     private final Map<Integer, Set<Integer>> rules = new HashMap<>();
     private final Set<String> propertyNames = new HashSet<>();
     private final Set<String> typeNames = new HashSet<>();
-    private final Set<String> keyWords = new HashSet<>();
+    private final Words keyWords = new Words();
     private final Set<String> keyTexts = new HashSet<>();
 
     Traces(Subject subject, TypeHistory schemas) {
         this.subject = subject;
-        this.nodes = new HashSet<>(subject.nodes());
+        rows.addAll(subject.nodes());
+        rows.addAll(subject.edges());
+        subject.earlier().forEach(each -> changed.add(each.row()));
         for (Subject.PropertyRef property : subject.properties()) {
             properties
                     .computeIfAbsent(property.type(), _ -> new HashSet<>())
@@ -57,7 +50,7 @@ public final class Traces {
         }
         subject.types()
                 .forEach(type -> schemas.of(type).forEach(each -> typeNames.add(each.name())));
-        subject.words().stream().filter(word -> word.length() >= WORD_MIN).forEach(keyWords::add);
+        subject.words().forEach(keyWords::add);
         for (NodeRef node : subject.nodes()) {
             List<Object> key =
                     EntityKeyCodec.decode(schemas.of(node.type()).getLast().key(), node.key());
@@ -68,12 +61,23 @@ public final class Traces {
                     // long.
                     .filter(_ -> subject.batch().isEmpty())
                     .map(String::valueOf)
-                    .filter(word -> word.length() >= WORD_MIN)
                     .forEach(keyWords::add);
         }
+        Stream.concat(subject.edges().stream(), changed.stream())
+                .forEach(each -> addConflicts(each, schemas));
         schemas.types().stream()
                 .filter(this::isAffected)
                 .forEach(type -> affected.put(type.number(), type));
+    }
+
+    /** The id of a relationship's conflict has the key of its source. */
+    private void addConflicts(Ref row, TypeHistory schemas) {
+        EntityType type = schemas.of(row.type()).getLast();
+        List<Object> key =
+                row instanceof EdgeRef edge
+                        ? EntityKeyCodec.decode(((EdgeType) type).from().key(), edge.from())
+                        : EntityKeyCodec.decode(type.key(), row.tuple());
+        keyTexts.add(new EntityKey.NodeKey("", key).toString());
     }
 
     private void addProperty(EntityType type, int number) {
@@ -94,6 +98,8 @@ public final class Traces {
                 || type.number() == Schema.BASELINE.number()
                 || type.number() == Schema.DATASET.number()
                 || properties.containsKey(type.number())
+                || Stream.concat(rows.stream(), changed.stream())
+                        .anyMatch(row -> row.type() == type.number())
                 || subject.nodes().stream().anyMatch(node -> numbers.contains(node.type()));
     }
 
@@ -112,13 +118,24 @@ public final class Traces {
         return subject.batch().map(Subject.Batch::isFirst).orElse(true);
     }
 
-    boolean hasNodes() {
-        return !subject.nodes().isEmpty();
+    /** Whether single rows go, or their earlier values. */
+    boolean hasKeys() {
+        return !rows.isEmpty() || !changed.isEmpty();
     }
 
-    /** Whether whole rows go, and not only values. */
+    boolean changesRowsOf(int type) {
+        return changed.stream()
+                .anyMatch(row -> row.type() == type || type == Schema.BASELINE.number());
+    }
+
+    /** Whether a row that stays loses earlier values. */
+    boolean changes(Ref row) {
+        return changed.contains(row);
+    }
+
+    /** False if only properties go, from all rows. */
     boolean hasRows() {
-        return hasNodes() || !subject.types().isEmpty();
+        return hasKeys() || !subject.types().isEmpty();
     }
 
     boolean hasType(int type) {
@@ -136,7 +153,8 @@ public final class Traces {
                 || switch (ref) {
                     case NodeRef node when node.type() == Schema.BASELINE.number() ->
                             has(Baseline.subject(node));
-                    case NodeRef node -> nodes.contains(node);
+                    case NodeRef node -> rows.contains(node);
+                    case EdgeRef edge when rows.contains(edge) -> true;
                     case EdgeRef edge ->
                             affected.get(edge.type()) instanceof EdgeType type
                                     && (has(new NodeRef(type.from().number(), edge.from()))
@@ -154,7 +172,9 @@ public final class Traces {
         if (numbers == null || row.length == 0) {
             return Optional.empty();
         }
-        return isBaseline ? Baseline.without(row, numbers) : TypeRowCodec.without(row, numbers);
+        return isBaseline
+                ? Baseline.without(row, numbers, values -> TypeRowCodec.without(values, numbers))
+                : TypeRowCodec.without(row, numbers);
     }
 
     /** Whether the id of a merge conflict can be about the subject. */
@@ -166,52 +186,13 @@ public final class Traces {
 
     /** Whether a text has a key or name of the erased node as a word, in any case. */
     public boolean isNamedIn(String text) {
-        String plain = plain(text);
-        return keyWords.stream()
-                .map(Traces::plain)
-                .filter(word -> !word.isBlank())
-                .anyMatch(word -> hasWord(plain, word) || isCut(plain, word));
-    }
-
-    /** Without case, line breaks and the escapes of a literal. */
-    private static String plain(String text) {
-        return SPACES.matcher(text.toLowerCase(Locale.ROOT).replace("\\", "")).replaceAll(" ");
-    }
-
-    /** A default message is cut, perhaps within a name. */
-    private static boolean isCut(String text, String word) {
-        return text.endsWith("…")
-                && IntStream.range(WORD_MIN, word.length())
-                        .anyMatch(length ->
-                                text.regionMatches(text.length() - 1 - length, word, 0, length));
+        return keyWords.in(text).findAny().isPresent();
     }
 
     /**
      * Whether a statement, which is the default message of its commit, names an erased property.
      */
     boolean isSetBy(String message) {
-        return propertyNames.stream().anyMatch(word -> hasWord(message, word));
-    }
-
-    private static boolean hasWord(String text, String word) {
-        for (int at = text.indexOf(word); at >= 0; at = text.indexOf(word, at + 1)) {
-            if (!isWordCharacter(text, at - 1) && !isWordCharacter(text, at + word.length())) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    private static boolean isWordCharacter(String text, int index) {
-        return index >= 0
-                && index < text.length()
-                && Character.isLetterOrDigit(text.charAt(index))
-                && !isWithoutSpaces(text.charAt(index));
-    }
-
-    /** Chinese and Japanese do not separate words. */
-    private static boolean isWithoutSpaces(char letter) {
-        return Character.isIdeographic(letter)
-                || Character.UnicodeScript.of(letter) == Character.UnicodeScript.HIRAGANA;
+        return propertyNames.stream().anyMatch(word -> Words.hasWord(message, word));
     }
 }

@@ -1,6 +1,7 @@
 package dev.hedgerow.graph.erase;
 
 import dev.hedgerow.graph.storage.GraphContext;
+import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.RowDefinition;
@@ -58,6 +59,16 @@ final class TypeHistory {
     /** All versions of a type, oldest first. */
     List<EntityType> of(int type) {
         return types.getOrDefault(type, List.of());
+    }
+
+    /** The mapper of the newest schema that has a type. */
+    RowMapper newest(GraphContext graph, int type) {
+        return graph.rows(
+                versions.reversed().stream()
+                        .filter(schema -> schema.find(type).isPresent())
+                        .findFirst()
+                        .orElseThrow()
+                        .version());
     }
 
     /**

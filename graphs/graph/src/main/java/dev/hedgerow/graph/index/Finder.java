@@ -37,8 +37,13 @@ import org.jspecify.annotations.Nullable;
 public final class Finder {
     private final BranchOverlay branchOverlay;
     private final RowMapper rowMapper;
+    private final boolean wasErased;
 
-    public Finder(BranchOverlay branchOverlay, RowMapper rowMapper) {
+    /**
+     * @param wasErased whether an erasure can have left nulls in old versions, which no index has
+     */
+    public Finder(BranchOverlay branchOverlay, RowMapper rowMapper, boolean wasErased) {
+        this.wasErased = wasErased;
         this.branchOverlay = branchOverlay;
         this.rowMapper = rowMapper;
     }
@@ -117,6 +122,10 @@ public final class Finder {
         Optional<Constraint.Index> index =
                 rowMapper.of(type).indexes().stream()
                         .filter(each -> covers(each, values))
+                        .filter(each ->
+                                !wasErased
+                                        || each.columns().properties().stream()
+                                                .allMatch(number -> values.get(number) != null))
                         .filter(each -> IndexBackfill.isFilled(branchOverlay, type, each))
                         .max(Comparator.comparingInt(each -> each.columns().properties().size()));
         if (index.isPresent()) {

@@ -125,7 +125,7 @@ public final class TypeRowCodec {
     }
 
     /** A stored row without some properties; empty if it has a value for none of them. */
-    public static Optional<byte[]> without(byte[] row, Set<Integer> properties) {
+    public static Optional<byte[]> without(byte[] row, Set<?> properties) {
         Map<Integer, @Nullable Object> elements = elements(row);
         if (properties.stream().allMatch(number -> elements.get(number) == null)) {
             return Optional.empty();

@@ -1622,13 +1622,25 @@ paths:
     post:
       tags: [Storage]
       operationId: eraseNode
-      description: "Erases a node with its relationships from every commit of every branch, and from the files of all members. The operation cannot be cancelled. Its output is the report."
+      description: "Erases a node with its relationships, or what a query returns, from every commit of every branch, and from the files of all members. The operation cannot be cancelled. Its output is the report."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
         - {$ref: "#/components/parameters/idempotencyKey"}
       requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/EraseNode"}}}}
       responses:
         "202": {description: "An operation does the work", content: {"application/json": {schema: {$ref: "#/components/schemas/Operation"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/erase/dry-run:
+    post:
+      tags: [Storage]
+      operationId: dryRunErasure
+      description: "Lists what an erasure would remove, and where the same strings would remain."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/EraseNode"}}}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/ErasurePlan"}}}}
         default: {$ref: "#/components/responses/problem"}
   /v1/graphs/{graph}/undelete:
     post:
@@ -3555,12 +3567,15 @@ components:
         from: {type: string}
         to: {type: string}
     EraseNode:
-      description: "The node to erase. It is in the body, because URLs are logged."
+      description: "What to erase: a node by its type and key, or what a query returns. It is in the body, because URLs are logged."
       type: object
-      required: [type, key]
       properties:
         type: {type: string}
         key: {type: array, items: {type: string}, description: "The values of its key as a string, or its generated id"}
+        cypher: {type: string, maxLength: 65536, description: "Reads main together with the deleted rows and those of other branches. It returns at most 2,000 nodes and relationships. For a map such as `{row: n, earlier: ['name']}`, the row stays, and those properties keep only their present value on main"}
+        parameters: {type: object, additionalProperties: {}, description: "JSON values; `{\"$date\": \"2026-01-31\"}` is a date"}
+        texts: {type: array, items: {type: string}, description: "At most 100; messages and reviews that contain one of them are erased too"}
+        allowReturn: {type: boolean, description: "Whether imports and pushes may create the nodes again"}
       additionalProperties: false
     EraseScope:
       description: "The scope to erase."
@@ -3569,6 +3584,23 @@ components:
       properties:
         scope: {type: string, minLength: 1, maxLength: 200}
       additionalProperties: false
+    ErasedRow:
+      description: "A row of an erasure."
+      type: object
+      required: [row, properties, versions]
+      properties:
+        row: {type: string}
+        properties: {type: array, items: {type: string}, description: "Those that lose their earlier values; empty if the whole row goes"}
+        versions: {type: integer, description: "The stored versions that go or change"}
+    ErasurePlan:
+      description: "What an erasure would remove, and where the strings of those rows would remain."
+      type: object
+      required: [rows, relationships, occurrences, notes]
+      properties:
+        rows: {type: array, items: {$ref: "#/components/schemas/ErasedRow"}}
+        relationships: {type: integer, description: "The number of those that go, also with their nodes"}
+        occurrences: {type: array, items: {$ref: "#/components/schemas/Occurrence"}, description: "The rarest first"}
+        notes: {type: array, items: {type: string}, description: "What the erasure or this search cannot reach"}
     Explanation:
       description: "Whether a user may do something."
       type: object
@@ -4297,6 +4329,14 @@ components:
         key: {type: array, items: {type: string}}
         properties: {type: array, items: {$ref: "#/components/schemas/Property"}}
         description: {type: string}
+    Occurrence:
+      description: "A string that remains in other rows, their history, messages or reviews."
+      type: object
+      required: [value, count, places]
+      properties:
+        value: {type: string}
+        count: {type: integer, description: "The number of places"}
+        places: {type: array, items: {type: string}, description: "The first ten"}
     OfflineGraph:
       description: "A graph whose cell did not answer for it."
       type: object

@@ -26,6 +26,7 @@ public final class ReadOnly {
                     "/v1/graphs/{graph}/merge/dry-run",
                     "/v1/graphs/{graph}/revert/dry-run",
                     "/v1/graphs/{graph}/cherry-pick/dry-run",
+                    "/v1/graphs/{graph}/erase/dry-run",
                     "/v1/graphs/{graph}/compare",
                     "/v1/graphs/{graph}/schema/plan",
                     "/v1/schema/plan",

@@ -12,6 +12,7 @@ import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.Graphs.CreateGraph;
+import dev.hedgerow.graph.RowSelection;
 import dev.hedgerow.graph.SchemaMigrationResult;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.WriteRequest;
@@ -203,7 +204,7 @@ final class ErasureClients {
 
     private static void plan(Transaction tx, Graph graph, Erasure erasure, String name) {
         if (name.equals("node")) {
-            var _ = erasure.plan(tx, EntityKey.NodeKey.of("P", SECRET));
+            var _ = erasure.plan(tx, RowSelection.of(EntityKey.NodeKey.of("P", SECRET)));
             return;
         }
         Schema without = Schemas.parse("g.pg", WITHOUT);

@@ -287,6 +287,9 @@ final class RestoreInPlaceTest {
             assertThat(epoch()).isEqualTo(epoch).isPositive();
         }
         restart();
+        while (!deleted().isEmpty()) {
+            done(server, server.delete("/v1/graphs/%s?purge=true".formatted(deleted().getFirst())));
+        }
         erase("B");
         assertThat(epoch()).isGreaterThan(epoch);
         assertThat(server.post(RESTORE, Map.of("backup", after)).code())
@@ -307,6 +310,35 @@ final class RestoreInPlaceTest {
         assertThat(deleted()).hasSize(3);
         assertThat(FileSearch.filesWith(server.data(), MARKER)).isNotEmpty();
 
+        if (!isPurge) {
+            // neither a node that the graph lacks nor one that it has ends a replaced state
+            assertThat(erase(MARKER).get("remaining").toString())
+                    .contains("not searched", "--purge");
+            addTown(MARKER);
+            for (int left = 3; left > 1; left = deleted().size()) {
+                String refusal =
+                        server.ended(
+                                        server.post(
+                                                        SHOP + "/erase",
+                                                        Map.of(
+                                                                "type",
+                                                                "Town",
+                                                                "key",
+                                                                List.of(MARKER)))
+                                                .text("id"))
+                                .toString();
+                assertThat(refusal).contains("confirmation_required", "Nothing was erased");
+                assertThat(deleted()).hasSize(left);
+                assertThat(towns(server, "shop")).contains(MARKER);
+                done(
+                        server,
+                        server.delete(
+                                "/v1/graphs/%s?purge=true"
+                                        .formatted(
+                                                refusal.replaceAll(
+                                                        ".*graph delete (\\w+) --purge.*", "$1"))));
+            }
+        }
         JsonNode report =
                 isPurge ? done(server, server.delete(SHOP + "?purge=true")) : erase(MARKER);
 

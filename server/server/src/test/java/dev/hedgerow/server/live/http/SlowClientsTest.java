@@ -121,6 +121,7 @@ class SlowClientsTest {
         bodies.put("/merge/dry-run", Map.of("from", "draft"));
         bodies.put("/revert/dry-run", Map.of("commit", last));
         bodies.put("/cherry-pick/dry-run", Map.of("commit", last, "on", "draft"));
+        bodies.put("/erase/dry-run", Map.of("cypher", "MATCH (d:Doc {id: 0}) RETURN d"));
         bodies.put("/compare", Map.of("to", "draft"));
         bodies.put("/query", Map.of("cypher", ALL));
         bodies.put("/stored-queries/{name}/run", Map.of());
