@@ -28,7 +28,7 @@ import java.util.Optional;
  * Python that has LadybugDB or DoltLite, and {@code --only=PATTERN} the queries or workloads.
  * {@code --before=DIRECTORY} is the distribution of another build, and {@code --neo4j=DIRECTORY}
  * that of Neo4j. {@code --scale}, {@code --effort} and {@code --rounds} shorten or lengthen {@code
- * bolt}, the first two {@code trees}, and the first and the last {@code peers}.
+ * bolt}, the first two {@code trees} and {@code sources}, and the first and the last {@code peers}.
  */
 public final class Main {
     private static final String PEER = "--peer=";
@@ -116,7 +116,11 @@ public final class Main {
                 new ForwardBench(),
                 new ManyGraphsBench(option(args, "--only=").orElse("")),
                 new ReviewBench(),
-                new SourcesBench(option(args, "--before=").map(Path::of), factor(args, "--scale=")),
+                new SourcesBench(
+                        option(args, "--before=").map(Path::of),
+                        option(args, "--only=").orElse(""),
+                        factor(args, "--scale="),
+                        factor(args, "--effort=")),
                 new RemotesBench(option(args, "--only=").orElse("")),
                 new TreesBench(
                         option(args, "--python=").orElse("python3"),
