@@ -246,9 +246,7 @@ class Client:
         """The receivers of events."""
     @property
     def sources(self) -> Sources:
-        """The databases and directories that graphs are synchronized with.
-
-        Preview: this is more likely to change."""
+        """The databases and directories that graphs are synchronized with."""
     @property
     def fleet(self) -> Fleet:
         """Cells, tiers and tenants.
@@ -968,9 +966,7 @@ class Schedules:
         """Deletes it. Its operations continue."""
 
 class Sources:
-    """The sources of all graphs. Changes return at once; :meth:`wait` waits for their snapshot.
-
-    Preview: this is more likely to change."""
+    """The sources of all graphs. Changes return at once; :meth:`wait` waits for their snapshot."""
     async def plan(self, upstream: Upstream) -> SourcePlan:
         """Proposes a mapping, or completes one. Changes nothing."""
     async def add(self, graph: str, upstream: Upstream, *, quiet: timedelta | None=None, limit: timedelta | None=None, allow_protected: bool=False, replace: bool=False, all_rows: bool=False, confirm: bool=False) -> Source:

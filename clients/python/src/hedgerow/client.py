@@ -550,10 +550,7 @@ class Client:
 
     @property
     def sources(self) -> Sources:
-        """The databases and directories that graphs are synchronized with.
-
-        Preview: this is more likely to change.
-        """
+        """The databases and directories that graphs are synchronized with."""
         return Sources(self._transport)
 
     @property

@@ -20,16 +20,15 @@ _CATCH_UP_SECONDS = 10
 class Upstream:
     """What a source reads.
 
-    Preview: this is more likely to change.
-
     Attributes:
         address: Such as ``postgresql://reader@db/shop`` or ``s3://lake/shop``.
         password: Default: that of the other sources with this address.
         mode: ``follow`` or ``refresh``. Default: it is followed where that is possible.
         tables: Names or patterns. Default: all.
         mapping: An edited mapping from a plan, instead of ``tables``.
-        where: A column and a value, to which the rows are restricted. The mapping must mark a
-            table without that column as ``shared``.
+        where: A column and a value, to which the rows are restricted. A row of a table without
+            that column belongs to the tenant of its parent row. The mapping must mark a table
+            without a parent as ``shared``.
     """
 
     address: str
@@ -94,8 +93,6 @@ class Source:
 
     Its ``state`` is ``fresh``, ``stale``, ``behind``, ``paused`` or ``lost``. ``left_out`` has the
     columns that the graph does not receive.
-
-    Preview: this is more likely to change.
     """
 
     graph: str
@@ -115,10 +112,7 @@ class Source:
 
 
 class Sources:
-    """The sources of all graphs. Changes return at once; :meth:`wait` waits for their snapshot.
-
-    Preview: this is more likely to change.
-    """
+    """The sources of all graphs. Changes return at once; :meth:`wait` waits for their snapshot."""
 
     def __init__(self, transport: Transport) -> None:
         self._transport = transport

@@ -5,7 +5,6 @@ import dev.hedgerow.api.schema.Preview;
 import java.util.Optional;
 
 /** Databases and directories that graphs are synchronized with. */
-@Preview
 public interface SourceEndpoints {
 
     /** The sources of the graphs that the token sees. */
@@ -79,6 +78,7 @@ public interface SourceEndpoints {
      * Creates a graph in this server's cell whose main follows that of another graph. It appears
      * complete or not at all. Requires the right to administer all graphs.
      */
+    @Preview
     Endpoint<Source.CloneGraph, Source.Pulled> CLONE_GRAPH =
             Endpoint.post("/v1/clones", Source.CloneGraph.class, Source.Pulled.class)
                     .withProgress()
@@ -89,6 +89,7 @@ public interface SourceEndpoints {
      * write to main, and for {@code reset} and {@code address} the right to administer all graphs.
      * Fails with {@code wrong_state} if the origin was restored or replaced.
      */
+    @Preview
     Endpoint<PullRequest, Source.Pulled> PULL_GRAPH =
             Endpoint.post("/v1/graphs/{graph}/pull", PullRequest.class, Source.Pulled.class)
                     .withProgress()
@@ -102,6 +103,7 @@ public interface SourceEndpoints {
      * write to the branch on both servers. Fails with {@code wrong_state} once the review has
      * ended.
      */
+    @Preview
     Endpoint<PushRequest, Source.Pushed> PUSH_BRANCH =
             Endpoint.post("/v1/graphs/{graph}/push", PushRequest.class, Source.Pushed.class)
                     .withProgress()
@@ -115,6 +117,7 @@ public interface SourceEndpoints {
      * needs the rights for these steps, and leaves no branch behind if it fails. An id that the
      * caller cannot choose is replaced with a hash, the same one in each push.
      */
+    @Preview
     Endpoint<ReceivePushRequest, Source.Received> RECEIVE_PUSH =
             Endpoint.post(
                             "/v1/graphs/{graph}/pushes",

@@ -61,7 +61,7 @@ public final class Mappings {
                                 .collect(Collectors.joining());
                 throw HedgerowException.of(
                         Failure.INVALID_REQUEST,
-                        "mapping[%d]%s is missing, unknown or of the wrong type; see 'hedgerow help sources'"
+                        "mapping[%d]%s is missing, unknown or of the wrong type; see 'hedgerow help source-mappings'"
                                 .formatted(tables.size(), path));
             }
         }

@@ -25,7 +25,9 @@ public final class HelpLayout {
             List.of(
                     new Section("Getting started", "demo up import status use help", "completion"),
                     new Section(
-                            "Graphs and data", "graph schema load export backup", "apply erase"),
+                            "Graphs and data",
+                            "graph schema load export backup",
+                            "apply source erase"),
                     new Section("Queries", "query shell search", "stored-query running-query"),
                     new Section(
                             "Versions",

@@ -10,7 +10,7 @@ public final class Previews {
     /** Top-level commands, including their subcommands, that the short help lists. */
     static final List<String> EVERYDAY = List.of("clone", "push");
 
-    static final List<String> OTHERS = List.of("pull", "publish", "publication", "source", "fleet");
+    static final List<String> OTHERS = List.of("pull", "publish", "publication", "fleet");
 
     /** What belongs to fleets or {@code .gq} within stable commands. */
     private static final Set<String> PARTS =

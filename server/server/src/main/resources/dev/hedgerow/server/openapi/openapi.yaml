@@ -1456,7 +1456,6 @@ paths:
     get:
       tags: [Source]
       operationId: listSources
-      x-stability: preview
       description: "The sources of the graphs that the token sees."
       parameters:
         - {name: graph, in: query, description: "List only the source of this graph", schema: {type: string}}
@@ -1470,7 +1469,6 @@ paths:
     post:
       tags: [Source]
       operationId: planSource
-      x-stability: preview
       description: "Reads the catalog or the files, and proposes a mapping and a schema. Requires the right to administer all graphs."
       requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/SourceUpstream"}}}}
       responses:
@@ -1480,7 +1478,6 @@ paths:
     post:
       tags: [Source]
       operationId: changeSourcePassword
-      x-stability: preview
       description: "Changes the password of all sources with an address, and nothing else. Fails if the database rejects it. Requires the right to administer all graphs."
       requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/ChangeSourcePassword"}}}}
       responses:
@@ -1490,7 +1487,6 @@ paths:
     get:
       tags: [Source]
       operationId: showSource
-      x-stability: preview
       description: "The source with its freshness, last failure and mapping."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
@@ -1500,7 +1496,6 @@ paths:
     put:
       tags: [Source]
       operationId: addSource
-      x-stability: preview
       description: "Gives a typed graph a source, which is `stale` until its first load is merged. Requires the right to administer all graphs."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
@@ -1512,7 +1507,6 @@ paths:
     post:
       tags: [Source]
       operationId: changeSource
-      x-stability: preview
       description: "`touch` needs the right to write to main, and the other actions the right to administer. A snapshot follows in the background."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
@@ -1524,7 +1518,6 @@ paths:
     delete:
       tags: [Source]
       operationId: removeSource
-      x-stability: preview
       description: "Removes the source, also a lost one. The graph keeps its rows, and other writers can change them."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
