@@ -393,7 +393,7 @@ class Graph:
         """Erases a node and its relationships from all history and files, and outputs a report."""
     async def delete(self, *, purge: bool=False, idempotency_key: str | None=None) -> Operation:
         """Deletes the graph, for seven days reversibly. ``purge`` erases it from all files."""
-    async def query(self, cypher: str, parameters: Mapping[str, Any] | None=None, *, at: View='main', timeout: float | None=None, max_rows: int | None=None, merged_with: str | None=None, min_commit: str | None=None, message: str | None=None, idempotency_key: str | None=None, wait_for_vectors: bool=False) -> Result:
+    async def query(self, cypher: str, parameters: Mapping[str, Any] | None=None, *, at: View='main', timeout: float | None=None, max_rows: int | None=None, merged_with: str | None=None, min_commit: str | None=None, min_source_position: str | None=None, message: str | None=None, idempotency_key: str | None=None, wait_for_vectors: bool=False) -> Result:
         """Runs a Cypher query and reads all rows. It can read or change the graph.
 
         Args:
@@ -404,6 +404,8 @@ class Graph:
             max_rows: The maximum number of rows. ``truncated`` tells whether there are more.
             merged_with: A branch. The query reads the state after a merge of it, which is not made.
             min_commit: The query fails if its result cannot contain this commit.
+            min_source_position: First waits until the graph has this position of its PostgreSQL
+                source, such as ``pg_current_wal_lsn()`` after a commit.
             message: The message of the commit, if the query changes the graph.
             idempotency_key: The idempotency key, if the query changes the graph.
             wait_for_vectors: First waits until the vectors of ``@embed`` are computed."""
@@ -423,7 +425,7 @@ class Graph:
         After a conflict, a restart of the server, or while a large load locks the branch, it calls
         the function again, for at most ``retry_seconds``. So the function should change nothing but
         the graph. An unknown outcome is raised, and never repeated."""
-    async def run(self, name: str, parameters: Mapping[str, Any] | None=None, *, at: View='main', defined_at: View | None=None, timeout: float | None=None, max_rows: int | None=None, min_commit: str | None=None, message: str | None=None, wait_for_vectors: bool=False, idempotency_key: str | None=None) -> Result:
+    async def run(self, name: str, parameters: Mapping[str, Any] | None=None, *, at: View='main', defined_at: View | None=None, timeout: float | None=None, max_rows: int | None=None, min_commit: str | None=None, min_source_position: str | None=None, message: str | None=None, wait_for_vectors: bool=False, idempotency_key: str | None=None) -> Result:
         """Runs a stored query. Its parameters take their declared types.
 
         ``defined_at`` is the view whose text runs, by default ``at``. ``wait_for_vectors`` first
