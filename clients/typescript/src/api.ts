@@ -2894,6 +2894,8 @@ export interface ReviewEffect {
     otherBranchCount: number;
     /** Why commits of another owner block the merge, unless an administrator gives a reason */
     foreignCommits?: string;
+    /** The changes whose nodes `into` has changed since they were written; absent if there are none */
+    stale?: StaleChanges;
 }
 
 /** One change of a memory, with its whole texts. */
@@ -3481,6 +3483,30 @@ export interface SourceVerification {
 export interface Span {
     op: "keep" | "insert" | "delete";
     text: string;
+}
+
+/** A change that was written before the target changed its node, its relationship, or an end of that. */
+export interface StaleChange {
+    /** The id of its row, to comment on it or leave it out */
+    id: string;
+    /** What the review does */
+    change: ChangeQuote;
+    /** What the target has done to those rows since, with the old and the new values */
+    onTarget: ChangeQuote[];
+    /** Both, formatted for a terminal */
+    text: string;
+}
+
+/** The stale changes of a review. No rule merges it, and its digest covers them. */
+export interface StaleChanges {
+    /** The number of them, at most 10,000 */
+    total: number;
+    /** False if there can be more than `total`; `summary` says why */
+    complete: boolean;
+    /** Their number and meaning, as a sentence */
+    summary: string;
+    /** The first 100 */
+    changes: StaleChange[];
 }
 
 /** An export that the server writes. */

@@ -259,6 +259,10 @@ def _review_lines(review: models.Review) -> list[str]:
         lines += [f"! {each.change}" for each in effect.schema if each.kind != "add"]
         lines += [f"! the check {name} fails" for name in effect.failed_checks]
         lines += [f"! {each}" for each in (*effect.violations, effect.objection) if each]
+        if stale := effect.stale:
+            lines.append(f"! {stale.summary}")
+            for each in stale.changes:
+                lines += f"  {each.id}  {each.text}".split("\n")
     for event in review.timeline[1:]:
         # the text of that event is the former title
         text = f": {event.text}" if event.text and event.kind != "retitled" else ""

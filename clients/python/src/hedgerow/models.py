@@ -451,6 +451,59 @@ class ReviewEffect:
     datasets: tuple[str, ...] = ()
     #: How the merge changes the schema
     schema: tuple[SchemaChange, ...] = ()
+    #: The changes whose nodes ``into`` has changed since they were written; absent if there are
+    #: none
+    stale: StaleChanges | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class StaleChanges:
+    """The stale changes of a review. No rule merges it, and its digest covers them."""
+
+    #: The number of them, at most 10,000
+    total: int
+    #: False if there can be more than ``total``; ``summary`` says why
+    complete: bool
+    #: Their number and meaning, as a sentence
+    summary: str
+    #: The first 100
+    changes: tuple[StaleChange, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class StaleChange:
+    """A change that was written before the target changed its node, its relationship, or an end of
+    that.
+    """
+
+    #: The id of its row, to comment on it or leave it out
+    id: str
+    #: What the review does
+    change: ChangeQuote
+    #: What the target has done to those rows since, with the old and the new values
+    on_target: tuple[ChangeQuote, ...]
+    #: Both, formatted for a terminal
+    text: str
+
+
+@dataclass(frozen=True, slots=True)
+class ChangeQuote:
+    """A change as a review's timeline keeps it. Long values end in an ellipsis."""
+
+    #: That of a row, the title of a group, the kind of a memory's entry, or the id of a conflict
+    label: str
+    fields: tuple[ChangedField, ...]
+    #: The number of further fields
+    unlisted_fields: int
+
+
+@dataclass(frozen=True, slots=True)
+class ChangedField:
+    """A property before and after the change; absent where the row has none."""
+
+    name: str
+    before: str | None = None
+    after: str | None = None
 
 
 @dataclass(frozen=True, slots=True)

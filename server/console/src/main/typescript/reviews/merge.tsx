@@ -251,6 +251,11 @@ export function MergeCard({
                 </Gate>
             )}
             {review.approvals && <ApprovalGate {...review.approvals} />}
+            {effect.stale && effect.stale.summary !== review.notAutomatic && (
+                <Gate tone="changed" icon={<CircleAlert />} title="Stale changes">
+                    {effect.stale.summary}
+                </Gate>
+            )}
             <Gates effect={effect} into={review.into} isCurrent={isCurrent} />
             {needsReason && !refusals.merge && (
                 <label className="reason">

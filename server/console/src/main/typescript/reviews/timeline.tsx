@@ -70,7 +70,7 @@ function Redact({ review, event }: { review: Review; event: ReviewEvent }) {
     );
 }
 
-const Quote = ({ of: { op, label, nodes, fields, unlistedFields } }: { of: ChangeQuote }) => (
+export const Quote = ({ of: { op, label, nodes, fields, unlistedFields } }: { of: ChangeQuote }) => (
     <blockquote>
         {op && <Sign op={op} />} {nodes.length > 0 && <Ends of={nodes} />} {nodes.length !== 1 && <bdi>{label}</bdi>}
         {fields.map(({ name, kind, before, after }, index) => (

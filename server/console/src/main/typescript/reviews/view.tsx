@@ -14,6 +14,7 @@ import { decide, type Seen, hasEntries, reviewPath, useComparisons, useConflicts
 import { DrawingCard } from "./drawing";
 import { EffectSections, hasComparisons } from "./effect";
 import { Groups } from "./groups";
+import { StaleSection } from "./stale";
 import { ReviewTabs } from "./tabs";
 import { changedRows } from "./neighbourhood";
 import { EndCard, MergeCard, NoEffectCard } from "./merge";
@@ -313,6 +314,7 @@ function OpenReview({
                         more={more(conflicts, "More conflicts")}
                     />
                 )}
+                {seen.stale && <StaleSection of={seen.stale} into={review.into} />}
                 <SinceSwitch {...{ review, lastReview, since }} onChange={compare} />
                 <Loaded of={changes}>
                     {({ pages }) => (

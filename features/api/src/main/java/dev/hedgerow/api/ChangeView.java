@@ -210,7 +210,8 @@ public record ChangeView(
             String text) {}
 
     /**
-     * A change as a review's timeline keeps it. Long values end in an ellipsis.
+     * A change as a review's timeline or its stale changes quote it. Long values end in an
+     * ellipsis.
      *
      * @param op absent for a group or a conflict
      * @param label that of a row, the title of a group, the kind of a memory's entry, or the id of

@@ -237,6 +237,8 @@ public record Review(
      * @param otherBranchCount the number of all such branches
      * @param foreignCommits why commits of another owner block the merge, unless an administrator
      *     gives a reason
+     * @param stale the changes whose nodes {@code into} has changed since they were written; absent
+     *     if there are none
      */
     @SchemaName("ReviewEffect")
     public record Effect(
@@ -258,10 +260,34 @@ public record Review(
             List<String> brokenQueries,
             List<String> otherBranches,
             int otherBranchCount,
-            Optional<String> foreignCommits) {
+            Optional<String> foreignCommits,
+            Optional<StaleChanges> stale) {
         /** The places of violations that prevent even a preview. */
         public static final Set<String> WHOLE_MERGE = Set.of("schema", "history");
     }
+
+    /**
+     * The stale changes of a review. No rule merges it, and its digest covers them.
+     *
+     * @param total the number of them, at most 10,000
+     * @param complete false if there can be more than {@code total}; {@code summary} says why
+     * @param summary their number and meaning, as a sentence
+     * @param changes the first 100
+     */
+    public record StaleChanges(
+            int total, boolean complete, String summary, List<StaleChange> changes) {}
+
+    /**
+     * A change that was written before the target changed its node, its relationship, or an end of
+     * that.
+     *
+     * @param id the id of its row, to comment on it or leave it out
+     * @param change what the review does
+     * @param onTarget what the target has done to those rows since, with the old and the new values
+     * @param text both, formatted for a terminal
+     */
+    public record StaleChange(
+            String id, ChangeView.Quote change, List<ChangeView.Quote> onTarget, String text) {}
 
     /**
      * One change of the schema.

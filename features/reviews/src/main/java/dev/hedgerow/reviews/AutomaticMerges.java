@@ -1,5 +1,6 @@
 package dev.hedgerow.reviews;
 
+import dev.hedgerow.api.Review;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.access.Privilege;
@@ -275,6 +276,10 @@ public final class AutomaticMerges {
         require(rows > 0, "It changes nothing");
         Amount amount = allowed(author, graph, merge, effect, rule, all);
         requireWithin(amount, rule.perReview(), "by it");
+        require(
+                effect.stale().isEmpty(),
+                "%s",
+                effect.stale().map(Review.StaleChanges::summary).orElse(""));
         return amount;
     }
 

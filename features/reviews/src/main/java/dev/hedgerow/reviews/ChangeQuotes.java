@@ -11,6 +11,7 @@ import dev.hedgerow.store.NamedFields;
 import dev.hedgerow.store.Tuple;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Builds and stores the quotes of a timeline. A hundred of them fit into one stored value. */
@@ -22,6 +23,11 @@ final class ChangeQuotes {
     private ChangeQuotes() {}
 
     static Quote of(History.Change change) {
+        return of(change, FIELDS_MAX, CHARS_MAX);
+    }
+
+    static Quote of(History.Change change, int fieldsMax, int charsMax) {
+        UnaryOperator<String> value = text -> Excerpts.cut(text, charsMax);
         List<Field> fields = change.view().fields();
         return new Quote(
                 Optional.of(change.op()),
@@ -35,15 +41,15 @@ final class ChangeQuotes {
                                         node.warning()))
                         .toList(),
                 fields.stream()
-                        .limit(FIELDS_MAX)
+                        .limit(fieldsMax)
                         .map(each ->
                                 field(
                                         cut(each.name()),
                                         each.kind(),
-                                        each.before().map(ChangeQuotes::cut),
-                                        each.after().map(ChangeQuotes::cut)))
+                                        each.before().map(value),
+                                        each.after().map(value)))
                         .toList(),
-                Math.max(0, fields.size() - FIELDS_MAX));
+                Math.max(0, fields.size() - fieldsMax));
     }
 
     static Quote of(ChangeInterpreter.Entry change) {

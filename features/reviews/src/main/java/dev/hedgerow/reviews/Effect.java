@@ -9,6 +9,7 @@ import dev.hedgerow.kernel.HeapSize;
 import dev.hedgerow.kernel.Violation;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * What the merge of a review would do now, with its decisions.
@@ -24,8 +25,9 @@ import java.util.Map;
  * @param schema how the merge changes the schema
  * @param datasets how it changes what later imports or migrations do
  * @param brokenQueries the names of the graph's queries that run now and would fail afterwards
- * @param changes the digest of the changed rows, their captions and the schema steps; empty if it
- *     {@link #isRefused}
+ * @param stale see {@link StaleChangeSearch}
+ * @param changes the digest of the changed rows, their captions, the schema steps and {@code
+ *     stale}; empty if it {@link #isRefused}
  */
 record Effect(
         CommitTimestamp from,
@@ -39,6 +41,7 @@ record Effect(
         List<Review.SchemaChange> schema,
         List<Dataset.Consequence> datasets,
         List<String> brokenQueries,
+        Optional<Review.StaleChanges> stale,
         String changes) {
     public Effect {
         violations = List.copyOf(violations);
@@ -62,6 +65,10 @@ record Effect(
                                 changedChecks,
                                 datasets,
                                 brokenQueries))
+                + stale.stream()
+                        .flatMap(all -> all.changes().stream())
+                        .mapToLong(StaleChangeSearch::heapBytes)
+                        .sum()
                 + schema.stream()
                         .mapToLong(step -> HeapSize.of(List.of(step.change(), step.effect())))
                         .sum();
@@ -85,6 +92,7 @@ record Effect(
                 schema,
                 datasets,
                 brokenQueries,
+                stale,
                 changes);
     }
 

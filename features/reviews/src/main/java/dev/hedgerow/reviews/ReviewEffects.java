@@ -2,6 +2,7 @@ package dev.hedgerow.reviews;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.hedgerow.api.Review;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.catalog.GraphSettings;
@@ -156,7 +157,10 @@ final class ReviewEffects {
                 }
                 effect = refused(from, target.commit(), e);
             }
-            kept.put(key, new Kept(merge, epoch, captions, effect));
+            // after a concurrent commit, the search for stale changes can have lacked that one
+            if (effect.from().equals(from)) {
+                kept.put(key, new Kept(merge, epoch, captions, effect));
+            }
             return Optional.of(effect);
         } catch (HedgerowException e) {
             if (e.failure() == Failure.BRANCH_NOT_FOUND) {
@@ -196,12 +200,13 @@ final class ReviewEffects {
             return true;
         }
         try {
-            MergePreview then =
+            Previewed then =
                     core.preview(
                             principal,
                             graph,
                             () -> preview(graph, merge, NONE, review.intoCommit()));
-            return then.from().equals(effect.from()) && then.digest().equals(effect.changes());
+            return then.preview().from().equals(effect.from())
+                    && then.digest().equals(effect.changes());
         } catch (HedgerowException e) {
             if (isRefusal(e)) {
                 return false;
@@ -259,16 +264,26 @@ final class ReviewEffects {
                                 "The branch received a new commit while the merge was being computed: try again"));
     }
 
-    /** A preview whose digest also covers what the text of a review calls its nodes. */
-    private MergePreview preview(
+    /**
+     * @param digest also covers the stale changes, and what the text of a review calls its nodes
+     */
+    private record Previewed(
+            MergePreview preview, Optional<Review.StaleChanges> stale, String digest) {}
+
+    private Previewed preview(
             Graph graph, MergeRequest merge, MergePreview.Page page, CommitTimestamp into) {
-        var captions = new Captions(GraphSettings.captions(store, graph.id()));
-        return graph.previewMerge(merge, page.naming(captions::identity), into);
+        Map<String, String> naming = GraphSettings.captions(store, graph.id());
+        try (var search = new StaleChangeSearch(graph, merge.into(), naming)) {
+            MergePreview preview =
+                    search.preview(merge, page.naming(new Captions(naming)::identity), into);
+            return new Previewed(preview, search.result(), search.digest(preview));
+        }
     }
 
     private Effect unchecked(
             Principal principal, Graph graph, MergeRequest merge, CommitTimestamp into) {
-        MergePreview preview = preview(graph, merge, QUERIES, into);
+        Previewed previewed = preview(graph, merge, QUERIES, into);
+        MergePreview preview = previewed.preview();
         Schema before;
         List<SavedQuery> all;
         try (GraphView view = graph.view(new ViewAddress.AtCommit(into))) {
@@ -289,7 +304,8 @@ final class ReviewEffects {
                 preview.schemaSteps().isEmpty()
                         ? List.of()
                         : broken(principal, before, preview.schema(), all),
-                preview.digest());
+                previewed.stale(),
+                previewed.digest());
     }
 
     /** The schemas cannot be merged or the merge base is gone, so nothing else can be computed. */
@@ -308,6 +324,7 @@ final class ReviewEffects {
                 List.of(),
                 List.of(),
                 List.of(),
+                Optional.empty(),
                 "");
     }
 

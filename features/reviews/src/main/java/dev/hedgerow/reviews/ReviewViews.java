@@ -139,9 +139,8 @@ final class ReviewViews {
                 effect.brokenQueries(),
                 others.stream().limit(BRANCHES_MAX).toList(),
                 others.size(),
-                effect.isRefused()
-                        ? Optional.empty()
-                        : ForeignCommits.obstacle(graph, merge, true));
+                effect.isRefused() ? Optional.empty() : ForeignCommits.obstacle(graph, merge, true),
+                effect.stale());
     }
 
     /** A step as text, which does not keep its schemas in memory. Charges the current account. */

@@ -7,6 +7,7 @@ import dev.hedgerow.graph.baseline.Datasets;
 import dev.hedgerow.graph.branch.CommitPath;
 import dev.hedgerow.graph.branch.History;
 import dev.hedgerow.graph.index.Finder;
+import dev.hedgerow.graph.merge.MissingCommits;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.BranchSnapshot;
 import dev.hedgerow.graph.storage.ErasedRows;
@@ -196,6 +197,14 @@ public final class GraphView implements AutoCloseable {
                                 Failure.COMMIT_NOT_FOUND,
                                 "The graph did not exist at %s: choose a later time"
                                         .formatted(time)));
+    }
+
+    /**
+     * Splits the commits that a merge into this view brings at their merges of the target, oldest
+     * first. Beyond {@code max} rounds, the oldest ones count as one.
+     */
+    public List<MergePreview.Round> rounds(MergeRequest merge, int max) {
+        return MissingCommits.rounds(context, merge, branchOverlay, max);
     }
 
     /** See {@link Graph#hashKey}. */

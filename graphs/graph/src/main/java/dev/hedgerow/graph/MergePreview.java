@@ -91,6 +91,14 @@ public record MergePreview(
                 + describedSteps.stream().mapToLong(step -> 100 + HeapSize.of(step.text())).sum();
     }
 
+    /**
+     * Commits of a merged branch between which it has not merged its target.
+     *
+     * @param basis the state of the target that their authors knew
+     * @param last the newest of them
+     */
+    public record Round(CommitTimestamp basis, CommitTimestamp last) {}
+
     /** Receives all changes of a preview, in any order. */
     @FunctionalInterface
     public interface Visitor {
@@ -152,6 +160,19 @@ public record MergePreview(
                     Optional.empty(),
                     false,
                     false);
+        }
+
+        /** The same page with a visitor, which can get a change twice. */
+        public Page visitedBy(Visitor other) {
+            return new Page(
+                    changes,
+                    conflicts,
+                    after,
+                    Optional.of(other),
+                    isVisible,
+                    naming,
+                    listsRecreated,
+                    listsResolved);
         }
 
         /** The same page of the visible changes. */

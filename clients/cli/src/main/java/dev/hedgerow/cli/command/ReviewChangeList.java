@@ -126,6 +126,14 @@ record ReviewChangeList(
         }
     }
 
+    void print(Review.StaleChanges stale) {
+        session.print(stale.summary() + (stale.changes().isEmpty() ? "" : ":"));
+        for (Review.StaleChange each : stale.changes()) {
+            session.lines(
+                    "  %s  %s".formatted(each.id(), each.text().replace("\n", "\n" + INDENT)));
+        }
+    }
+
     /** The row can have had another value when a comment was written. */
     private void printComments(ChangeView.Groups page, String id, String subject) {
         for (Review.Event event : timeline) {

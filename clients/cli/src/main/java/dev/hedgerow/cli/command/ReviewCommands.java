@@ -98,6 +98,10 @@ public final class ReviewCommands implements PlainCommand.Group {
                             .ifPresent(why ->
                                     session.print(
                                             "It waits for a person. " + TextFormat.plain(why)));
+                    r.effect()
+                            .flatMap(Review.Effect::stale)
+                            .filter(_ -> r.notAutomatic().isEmpty())
+                            .ifPresent(stale -> session.print(stale.summary()));
                 });
     }
 
@@ -202,6 +206,7 @@ public final class ReviewCommands implements PlainCommand.Group {
                         });
         new RivalFacts(session, review).print(rivals);
 
+        effect.stale().ifPresent(changes::print);
         printChecks(effect);
         review.approvals().map(ReviewChangeList::describe).ifPresent(session::print);
         if (advises) {

@@ -2,9 +2,11 @@ package dev.hedgerow.graph.merge;
 
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Commit;
+import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.Segment;
 import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.graph.branch.History;
 import dev.hedgerow.graph.branch.VersionVector;
 import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchOverlay;
@@ -16,6 +18,7 @@ import dev.hedgerow.graph.storage.Layer;
 import dev.hedgerow.graph.storage.RetainedBranches;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
@@ -105,6 +108,45 @@ public final class MissingCommits {
                 }
             });
             return found;
+        }
+    }
+
+    /** See {@code GraphView.rounds}. */
+    public static List<MergePreview.Round> rounds(
+            GraphContext graphContext, MergeRequest merge, BranchOverlay ours, int max) {
+        try (var theirs = BranchSnapshot.open(graphContext, source(merge))) {
+            VersionVector known = VersionVector.of(ours);
+            var rounds = new ArrayList<MergePreview.Round>();
+            Optional<CommitTimestamp> merged = Optional.empty();
+            for (Segment segment : VersionVector.of(theirs.layers()).above(known).reversed()) {
+                KeyRange log =
+                        between(
+                                theirs.layers().space(segment),
+                                known.of(segment.branch()),
+                                segment.upTo());
+                for (Reader.Entry entry : theirs.layers().top().reader().stream(log)) {
+                    ResourceAccount.current().checkpoint();
+                    Commit commit = CommitCodec.decode("", entry);
+                    if (commit.mergeParent().flatMap(ours::logEntry).isPresent()) {
+                        merged = commit.mergeParent();
+                        continue;
+                    }
+                    // Only the branch's own state has what the target has merged of it meanwhile.
+                    CommitTimestamp basis =
+                            rounds.isEmpty()
+                                    ? History.log(theirs, Optional.of(commit.id()), 1)
+                                            .getFirst()
+                                            .id()
+                                    : merged.orElseGet(() -> rounds.removeLast().basis());
+                    rounds.add(new MergePreview.Round(basis, commit.id()));
+                    merged = Optional.empty();
+                    if (rounds.size() > max) {
+                        CommitTimestamp oldest = rounds.removeFirst().basis();
+                        rounds.set(0, new MergePreview.Round(oldest, rounds.getFirst().last()));
+                    }
+                }
+            }
+            return rounds;
         }
     }
 

@@ -220,6 +220,21 @@ final class ReviewTool {
         return new Content(content);
     }
 
+    private static List<Object> stale(Review.StaleChanges stale) {
+        var lines =
+                new ArrayList<Object>(
+                        AnswerSize.fitting(
+                                stale.changes().stream()
+                                        .limit(CHANGES_MAX)
+                                        .map(Review.StaleChange::text)
+                                        .toList()));
+        if (lines.size() < stale.total()) {
+            lines.add("… %d more".formatted(stale.total() - lines.size()));
+        }
+        lines.addFirst(stale.summary());
+        return lines;
+    }
+
     private static Map<String, Object> review(Map<?, ?> review) {
         var shown =
                 ReadTools.fields(review, "id", "state", "from", "into", "title", "notAutomatic");
@@ -249,6 +264,11 @@ final class ReviewTool {
                             "otherBranchCount",
                             "foreignCommits");
             told.values().removeIf(List.of(0, List.of(), Map.of())::contains);
+            if (effect.get("stale") instanceof Map<?, ?> stale) {
+                told.put(
+                        "stale",
+                        stale(JsonMapper.shared().convertValue(stale, Review.StaleChanges.class)));
+            }
             shown.put("effect", told);
         }
         return shown;

@@ -5125,6 +5125,7 @@ components:
         otherBranches: {type: array, items: {type: string}, description: "The first 100 branches besides `from`, live or deleted, whose commits the merge brings"}
         otherBranchCount: {type: integer, description: "The number of all such branches"}
         foreignCommits: {type: string, description: "Why commits of another owner block the merge, unless an administrator gives a reason"}
+        stale: {$ref: "#/components/schemas/StaleChanges", description: "The changes whose nodes `into` has changed since they were written; absent if there are none"}
     ReviewEntry:
       description: "One change of a memory, with its whole texts."
       type: object
@@ -5617,6 +5618,24 @@ components:
       properties:
         op: {type: string, enum: [keep, insert, delete]}
         text: {type: string}
+    StaleChange:
+      description: "A change that was written before the target changed its node, its relationship, or an end of that."
+      type: object
+      required: [id, change, onTarget, text]
+      properties:
+        id: {type: string, description: "The id of its row, to comment on it or leave it out"}
+        change: {$ref: "#/components/schemas/ChangeQuote", description: "What the review does"}
+        onTarget: {type: array, items: {$ref: "#/components/schemas/ChangeQuote"}, description: "What the target has done to those rows since, with the old and the new values"}
+        text: {type: string, description: "Both, formatted for a terminal"}
+    StaleChanges:
+      description: "The stale changes of a review. No rule merges it, and its digest covers them."
+      type: object
+      required: [total, complete, summary, changes]
+      properties:
+        total: {type: integer, description: "The number of them, at most 10,000"}
+        complete: {type: boolean, description: "False if there can be more than `total`; `summary` says why"}
+        summary: {type: string, description: "Their number and meaning, as a sentence"}
+        changes: {type: array, items: {$ref: "#/components/schemas/StaleChange"}, description: "The first 100"}
     StartExport:
       description: "An export that the server writes."
       type: object

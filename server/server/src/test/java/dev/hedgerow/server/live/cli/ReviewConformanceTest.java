@@ -277,6 +277,44 @@ final class ReviewConformanceTest {
     }
 
     @Test
+    void staleChangeIsShownWithTheOldAndTheNewValue() throws IOException, InterruptedException {
+        String graph = "stale";
+        ok(server.post("/v1/graphs", Map.of("name", graph)));
+        run("query", graph, "CREATE (:Invoice {name: 'March', memo: 'rent'})");
+        run("branch", "create", graph, "next");
+        run(
+                "query",
+                graph + "@next",
+                "MATCH (i:Invoice) SET i.category = 'housing' CREATE (i)-[:IN]->(:Folder {name: 'Home'})");
+        run("query", graph, "MATCH (i:Invoice) SET i.memo = '<b>salary'");
+        assertThat(run("review", "open", graph, "next")).contains("2 changes are stale");
+
+        String script = "print(repr(hedgerow.connect().graph('stale').reviews.get(1)))";
+        assertThat(
+                        List.of(
+                                run("review", "show", graph, "1"),
+                                output(
+                                        List.of(
+                                                program("python3"),
+                                                "-B",
+                                                "-X",
+                                                "utf8",
+                                                "-c",
+                                                "import hedgerow; " + script),
+                                        Map.of(
+                                                "PYTHONPATH",
+                                                Repository.file("clients/python/src").toString()))))
+                .allSatisfy(text ->
+                        assertThat(text)
+                                .contains("2 changes are stale", "memo: \"rent\" → \"<b>salary\""));
+        assertInConsole(
+                graph,
+                List.of(
+                        new Expected(
+                                "rows", "2 changes are stale.*housing.*memo: rent → <b>salary")));
+    }
+
+    @Test
     void commentIsShownBesideItsChange() throws IOException, InterruptedException {
         String graph = "comments";
         ok(server.post("/v1/graphs", Map.of("name", graph)));
