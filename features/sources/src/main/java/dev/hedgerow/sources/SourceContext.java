@@ -223,6 +223,27 @@ final class SourceContext {
         authorizer.checkStorage(principal(graph));
     }
 
+    /**
+     * @throws HedgerowException WRONG_STATE if the protection of main would pause its source
+     */
+    static void checkMayProtect(Reader reader, Graph graph) {
+        String id = graph.id().value();
+        Optional<SourceStore.Settings> source =
+                SourceStore.SETTINGS.find(reader, id).filter(each -> !each.allowProtected());
+        if (source.isPresent()) {
+            String name = graph.entry().name();
+            String consent =
+                    SourceStore.DEPLOYED.find(reader, id).isPresent()
+                            ? "set \"allowProtected\": true in its source file, and run 'hedgerow apply'"
+                            : "run 'hedgerow source add %s %s --replace --allow-protected'"
+                                    .formatted(name, source.get().address());
+            throw HedgerowException.of(
+                    Failure.WRONG_STATE,
+                    "Cannot protect main of %s: that would pause its source. To let the source commit without reviews and approvals, first %s"
+                            .formatted(name, consent));
+        }
+    }
+
     static HedgerowException classified(Throwable e) {
         if (e instanceof HedgerowException known) {
             return known;

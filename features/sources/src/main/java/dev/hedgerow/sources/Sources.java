@@ -49,6 +49,7 @@ public final class Sources implements Feature {
         core.staleness().add(new LostSource());
         core.staleness().awaitWith(new AwaitedPositions(context));
         core.schemas().managed().declareWith(Sources::declared);
+        core.branches().beforeProtectingMain(SourceContext::checkMayProtect);
         clones = new Clones(core, reviews, isManaged);
         core.catalog().onSourceLag(new SourceViews(context)::behind);
         var resource = new SourceResource(core, refresh);

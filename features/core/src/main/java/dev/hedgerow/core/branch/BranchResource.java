@@ -40,6 +40,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
@@ -58,6 +59,7 @@ public final class BranchResource {
     private final Branch.Quota quota;
     private final BranchExpiry expiry;
     private volatile Optional<ReviewLog> reviews = Optional.empty();
+    private volatile BiConsumer<Transaction, Graph> beforeProtectingMain = (_, _) -> {};
 
     public BranchResource(
             Engine engine, Authorizer authorizer, IdempotentExecutor once, Quotas quotas) {
@@ -326,6 +328,18 @@ public final class BranchResource {
                 : head;
     }
 
+    /** Sets what joins the transaction that protects an unprotected main, and can refuse it. */
+    public void beforeProtectingMain(BiConsumer<Transaction, Graph> condition) {
+        beforeProtectingMain = condition;
+    }
+
+    private void checkMayProtect(Transaction tx, Graph graph, String name) {
+        if (name.equals(Branch.MAIN)
+                && !graph.findBranch(tx, name).orElseThrow().rules().isProtected()) {
+            beforeProtectingMain.accept(tx, graph);
+        }
+    }
+
     /** Sets whether only merges of reviews change a branch. */
     private History.Branch protect(Call call, ChangeBranchRequest request) {
         Principal principal = call.principal();
@@ -366,6 +380,9 @@ public final class BranchResource {
                                                 selfMerge,
                                                 request.body().approvals()),
                                 tx -> {
+                                    if (protect) {
+                                        checkMayProtect(tx, open, name);
+                                    }
                                     open.protect(tx, name, protect, selfMerge, approvals);
                                     authorizer
                                             .audit()

@@ -7,6 +7,7 @@ import dev.hedgerow.harness.FileSearch;
 import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.SeaweedFs;
 import dev.hedgerow.harness.SystemTier;
+import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.server.live.FedGraph;
 import dev.hedgerow.server.live.LiveServer;
 import dev.hedgerow.server.live.Requests;
@@ -273,7 +274,32 @@ class SourceTest {
     @Test
     void protectedMainNeedsConsent() {
         FedGraph graph = items("guarded");
-        graph.put("/branches/main", Map.of("protected", true));
+        var upstream = Map.of("address", graph.file("_", ""));
+        var protect = Map.of("protected", true);
+        LiveServer.Answer refused =
+                server.ask(server.token(), "PUT", graph.path("/branches/main"), protect);
+        assertThat(refused.body()).contains("wrong_state", "--replace --allow-protected");
+        change(graph, "1,1\n").awaitRows(ALL, "1|1");
+        graph.post("/branches", Map.of("name", "staging"));
+        graph.put("/branches/staging", protect);
+
+        graph.add(upstream, "replace", "allowProtected").put("/branches/main", protect);
+        change(graph, "1,2\n").awaitRows(ALL, "1|2");
+        assertThat(graph.tryAdd(upstream, "replace").body()).contains("--allow-protected");
+    }
+
+    @Test
+    void mainThatAnEarlierReleaseHasProtectedPausesTheSource() {
+        FedGraph graph = items("paused");
+        var core = server.runtime().core();
+        var id = new GraphId(server.get(graph.path("")).text("id"));
+        var _ =
+                core.store()
+                        .transact(tx -> {
+                            core.graphs().open(id).protect(tx, "main", true, false, 0);
+                            return id;
+                        });
+        graph.put("/branches/main", Map.of("protected", true, "allowSelfMerge", true));
         assertThat(change(graph, "1,1\n").failure()).contains("--allow-protected");
         assertThat(
                         graph.add(
