@@ -1,7 +1,5 @@
 package dev.hedgerow.sources;
 
-import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
-
 import dev.hedgerow.connectors.MappedTables;
 import dev.hedgerow.connectors.TableMap;
 import dev.hedgerow.core.access.Authorizer;
@@ -47,6 +45,9 @@ import java.util.function.Function;
  * together with the source's own records.
  */
 final class GreenBranch {
+    /** For the commits of the branch. */
+    static final CommitPolicy OWN_WRITES = CommitPolicy.ofSource(_ -> {});
+
     private static final Duration CHECK_TIMEOUT = Duration.ofMinutes(10);
     private static final int MERGES_MAX = 3;
 
@@ -144,7 +145,7 @@ final class GreenBranch {
         try (GraphView view = graph.view(new ViewAddress.Head(branch))) {
             WriteOutcome.Committed loaded =
                     graph.load(
-                                    TRUSTED,
+                                    OWN_WRITES,
                                     new LoadRequest(
                                             branch,
                                             List.of(
@@ -210,7 +211,7 @@ final class GreenBranch {
                 // the branch becomes the result of the merge, which can be too large for a preview
                 head =
                         merge(
-                                        TRUSTED,
+                                        OWN_WRITES,
                                         MergeRequest.of(Branch.MAIN, branch, SourceContext.ACTOR)
                                                 .ifHead(head),
                                         winner == Winner.BRANCH)

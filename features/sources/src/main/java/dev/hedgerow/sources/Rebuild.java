@@ -1,7 +1,5 @@
 package dev.hedgerow.sources;
 
-import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
-
 import dev.hedgerow.connectors.ChangeLog;
 import dev.hedgerow.connectors.Connector;
 import dev.hedgerow.connectors.Database;
@@ -363,14 +361,14 @@ final class Rebuild {
                         .store()
                         .transact(tx ->
                                 graph.changeSchema(
-                                        TRUSTED,
+                                        GreenBranch.OWN_WRITES,
                                         tx,
                                         branch,
                                         next,
                                         Optional.empty(),
                                         SourceContext.ACTOR));
         graph.completeSchema(
-                TRUSTED,
+                GreenBranch.OWN_WRITES,
                 branch,
                 change.version(),
                 SourceContext.ACTOR,

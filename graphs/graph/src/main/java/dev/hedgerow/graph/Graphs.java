@@ -517,8 +517,8 @@ public final class Graphs {
 
     /**
      * Reserves types of main for a source, each with the names of its properties. Other writers can
-     * neither add nor delete their rows, nor change these properties. An empty map ends the
-     * reservation.
+     * neither add nor delete their rows, nor change these properties, also on other branches. An
+     * empty map ends the reservation.
      */
     public static void reserve(Transaction tx, GraphId graph, Map<String, Set<String>> types) {
         Ownership.write(tx, graph, types);

@@ -12,10 +12,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Compares random writes, branches and merges with a model of plain maps. */
@@ -66,7 +68,7 @@ class GraphModelTest {
             } else if (what < 6) {
                 write(CommitPolicy.ofSource(_ -> {}), test, Branch.MAIN, random, false);
             } else {
-                write(CommitPolicy.TRUSTED, test, branch, random, isOwned(branch));
+                write(CommitPolicy.TRUSTED, test, branch, random, isOwned);
             }
             if (step % 10 == 0) {
                 check(test, branch);
@@ -91,13 +93,12 @@ class GraphModelTest {
             CommitTimestamp commit = pick(random, List.copyOf(commits.keySet()));
             test.graph.createBranch(
                     CreateBranch.of(name, "ann").from(new ViewAddress.AtCommit(commit)));
-            branches.put(
-                    name, new TreeMap<>(java.util.Objects.requireNonNull(commits.get(commit))));
+            branches.put(name, new TreeMap<>(Objects.requireNonNull(commits.get(commit))));
         }
     }
 
     private Map<String, String> branch(String name) {
-        return java.util.Objects.requireNonNull(branches.get(name));
+        return Objects.requireNonNull(branches.get(name));
     }
 
     /** A merge that takes their side, followed by a merge back, makes both branches equal. */
@@ -150,7 +151,16 @@ class GraphModelTest {
                         .filter(key -> key.startsWith("Knows"))
                         .anyMatch(key -> !ends(key).stream().allMatch(after::containsKey));
         WriteOutcome outcome = test.graph.write(policy, WriteRequest.of(branch, rows, "ann"));
-        boolean trespasses = isRestricted && !people(after).equals(people(branch(branch)));
+        // a branch may give a row what main has
+        boolean trespasses =
+                isRestricted
+                        && IntStream.range(0, NAMES)
+                                .mapToObj(i -> "Person[p" + i + "]")
+                                .anyMatch(key ->
+                                        !Objects.equals(after.get(key), branch(branch).get(key))
+                                                && !Objects.equals(
+                                                        after.get(key),
+                                                        branch(Branch.MAIN).get(key)));
         assertThat(outcome instanceof Committed).isEqualTo(!dangling && !trespasses);
         if (outcome instanceof Committed committed) {
             branches.put(branch, after);

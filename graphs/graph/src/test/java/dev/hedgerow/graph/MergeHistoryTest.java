@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hedgerow.files.RowOperation;
+import dev.hedgerow.files.RowSource;
 import dev.hedgerow.graph.Commit.Difference;
 import dev.hedgerow.graph.MergeConflict.Choice;
 import dev.hedgerow.graph.MergeOutcome.Conflicts;
@@ -171,6 +172,34 @@ class MergeHistoryTest {
                 .containsExactly(List.of(Choice.OURS, Choice.BASE), List.of(Choice.OURS));
         assertThat(conflicts.getFirst().problem())
                 .endsWith("it cannot be kept without Person[cid], which ann deleted");
+    }
+
+    @Test
+    void loadOfASourceReportsTheAnnotationsThatItDeletes() {
+        test.store.transact(tx -> {
+            Graphs.reserve(tx, test.graph.id(), Map.of("Person", Set.of("name")));
+            return true;
+        });
+        var rows =
+                RowSource.of(
+                        "log",
+                        List.of(test.noPerson("ann"), test.noPerson("bob"), test.person("dan")));
+
+        var _ =
+                test.graph
+                        .load(
+                                CommitPolicy.ofSource(_ -> {}),
+                                new LoadRequest(
+                                        MAIN,
+                                        List.of(rows),
+                                        "follow",
+                                        "source",
+                                        Optional.empty(),
+                                        (_, _) -> {}))
+                        .orThrow();
+
+        assertThat(test.graph.log(MAIN, Optional.empty(), 1).getFirst().message())
+                .isEqualTo("follow, deleting annotations: Knows 3, Person.age 1");
     }
 
     @Test

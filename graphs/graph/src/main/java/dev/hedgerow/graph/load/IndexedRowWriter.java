@@ -1,7 +1,6 @@
 package dev.hedgerow.graph.load;
 
 import dev.hedgerow.graph.Change;
-import dev.hedgerow.graph.CommitPolicy;
 import dev.hedgerow.graph.branch.Ownership;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.PendingChange;
@@ -27,7 +26,7 @@ final class IndexedRowWriter {
     private final Consumer<Violation> violations;
 
     public IndexedRowWriter(
-            CommitPolicy policy,
+            Ownership owned,
             BulkLoadSink target,
             BranchOverlay branchOverlay,
             BulkUniqueCheck uniques,
@@ -35,7 +34,7 @@ final class IndexedRowWriter {
             PendingChange pending,
             Consumer<Violation> violations) {
         this.pending = pending;
-        this.owned = Ownership.of(policy, branchOverlay.top().reader(), branchOverlay.space());
+        this.owned = owned;
         this.violations = violations;
         this.target = target;
         this.branchOverlay = branchOverlay;
@@ -86,7 +85,8 @@ final class IndexedRowWriter {
             degrees.addUpdate(row, before, after);
         }
         if (owned.covers(type.type())) {
-            owned.check(type.type(), row.location(), before, after).ifPresent(violations);
+            owned.check(type.type(), row.ref(), row.location(), before, after)
+                    .ifPresent(violations);
         }
         // Few rows are invalid, and only these need the text of their location.
         if (!type.violations(after, "").isEmpty()) {

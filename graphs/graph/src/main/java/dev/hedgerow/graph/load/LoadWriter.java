@@ -5,6 +5,8 @@ import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.LoadRequest;
+import dev.hedgerow.graph.branch.DeletedAnnotations;
+import dev.hedgerow.graph.branch.Ownership;
 import dev.hedgerow.graph.load.LoadedRows.Match;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.DegreeLimit;
@@ -24,6 +26,7 @@ import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.RowCheck;
 import dev.hedgerow.store.ExternalSorter;
 import dev.hedgerow.store.Key;
+import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Tuple;
 import java.util.Arrays;
 import java.util.Iterator;
@@ -73,6 +76,7 @@ public final class LoadWriter implements AutoCloseable {
     private final BulkUniqueCheck uniques;
     private final BulkCardinalityCheck degrees;
     private final IndexedRowWriter rowWriter;
+    private final DeletedAnnotations annotations;
     private final ExternalSorter incoming;
     private final LoadedTypes types;
 
@@ -136,9 +140,13 @@ public final class LoadWriter implements AutoCloseable {
         degrees =
                 new BulkCardinalityCheck(
                         branchOverlay, rowMapper, limits, violations::add, input.locations());
+        Reader top = branchOverlay.top().reader();
+        annotations = new DeletedAnnotations(context.policy(), top, branchOverlay.space());
         rowWriter =
                 new IndexedRowWriter(
-                        context.policy(),
+                        input.merge().isPresent()
+                                ? Ownership.of(context.policy(), top, branchOverlay.space())
+                                : Ownership.ofWrites(context, top, branchOverlay.space()),
                         target,
                         branchOverlay,
                         uniques,
@@ -276,6 +284,11 @@ public final class LoadWriter implements AutoCloseable {
         return types.counts();
     }
 
+    /** What the rows have deleted of other writers, if they are those of a source. */
+    public DeletedAnnotations annotations() {
+        return annotations;
+    }
+
     /** The changes of the counters. */
     public Map<Key, Long> deltas() {
         return types.deltas(branchOverlay.space());
@@ -307,6 +320,7 @@ public final class LoadWriter implements AutoCloseable {
                 Map<Integer, Object> before = type.decode(match.before().get().value());
                 rowWriter.derived(match.row(), Change.Kind.DELETED, before, null);
                 input.deleted().accept(before);
+                annotations.add(type.type(), before);
                 retire(match.row(), before, null);
             }
             return Change.Kind.DELETED;
@@ -353,6 +367,10 @@ public final class LoadWriter implements AutoCloseable {
                 row.isDeletion()
                         ? Change.Kind.DELETED
                         : match.before().isEmpty() ? Change.Kind.INSERTED : Change.Kind.UPDATED;
+        if (row.isDeletion() && annotations.covers(type.type())) {
+            match.before()
+                    .ifPresent(entry -> annotations.add(type.type(), type.decode(entry.value())));
+        }
         if (rowWriter.isPlain(type)) {
             rowWriter.plain(row, kind);
         } else {

@@ -509,7 +509,11 @@ public final class Loader {
                                 .map(plan -> plan.adoptSchema(tx, now))
                                 .orElse(branch.schemaVersion()));
         var space = new BranchKeys(graphContext.id(), branch.number());
-        new CommitWriter(graphContext, tx, space).writeLoaded(head, writer.counts(), load.begun());
+        new CommitWriter(graphContext, tx, space)
+                .writeLoaded(
+                        writer.annotations().report(head, writer.counts()),
+                        writer.counts(),
+                        load.begun());
         return Optional.empty();
     }
 }

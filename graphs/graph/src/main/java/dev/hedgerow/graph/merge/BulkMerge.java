@@ -5,6 +5,7 @@ import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.MergeOutcome;
 import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest;
+import dev.hedgerow.graph.branch.DeletedAnnotations;
 import dev.hedgerow.graph.load.BulkLoadSink;
 import dev.hedgerow.graph.load.ListedChanges;
 import dev.hedgerow.graph.load.LoadWriter;
@@ -128,7 +129,7 @@ final class BulkMerge {
      *
      * @param deltas the changes of the branch's row counters
      */
-    private record Result(Counts counts, Map<Key, Long> deltas) {}
+    private record Result(Counts counts, Map<Key, Long> deltas, DeletedAnnotations annotations) {}
 
     private Result compute(
             MergeAttempt attempt, BulkLoadSink sink, MergeRequest.Progress progress) {
@@ -159,7 +160,7 @@ final class BulkMerge {
                             input,
                             attempt.ofResult())) {
                 writer.write(rows.sorted());
-                return new Result(writer.counts(), writer.deltas());
+                return new Result(writer.counts(), writer.deltas(), writer.annotations());
             }
         } finally {
             ResourceAccount.current().release(buffers);
@@ -182,7 +183,7 @@ final class BulkMerge {
         }
         MergeCommit.checkHeads(BranchOverlay.of(graphContext, into, tx), source.theirs(), request);
         var commit = new CommitWriter(graphContext, tx, attempt.target.ours().space());
-        var head = source.record(tx, into, true);
+        var head = result.annotations().report(source.record(tx, into, true), result.counts());
         // a new unique rule has entries although no row changes
         if (load.rows() == 0) {
             commit.write(head, Counts.NONE, List.of());

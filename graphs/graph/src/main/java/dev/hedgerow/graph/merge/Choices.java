@@ -173,6 +173,6 @@ final class Choices {
                             sides.ours().space());
         }
         EntityType type = sides.rows().of(ref).type();
-        return ownership.check(type, "", before, after).isPresent();
+        return ownership.check(type, ref, "", before, after).isPresent();
     }
 }

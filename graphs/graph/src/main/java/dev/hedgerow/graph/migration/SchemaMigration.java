@@ -75,7 +75,7 @@ public final class SchemaMigration {
         Schema current = context.rows(version).schema();
         Schemas.Plan plan =
                 Schemas.evolve(current, requested, context.schemaLineage(reader, version));
-        Ownership.of(context.policy(), reader, space(branch)).check(current, plan.result());
+        Ownership.ofWrites(context, reader, space(branch)).check(current, plan.result());
         return plan;
     }
 

@@ -101,6 +101,18 @@ public final class CommitCodec {
                     derivation);
         }
 
+        public Head withMessage(String other) {
+            return new Head(
+                    actor,
+                    other,
+                    mergeParent,
+                    schemaVersion,
+                    settled,
+                    authors,
+                    provenance,
+                    derivation);
+        }
+
         public Head with(Derivation other) {
             return new Head(
                     actor,

@@ -1,6 +1,7 @@
 package dev.hedgerow.graph.write;
 
 import dev.hedgerow.graph.Counts;
+import dev.hedgerow.graph.branch.DeletedAnnotations;
 import dev.hedgerow.graph.branch.Ownership;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.BranchRecord;
@@ -11,6 +12,7 @@ import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.store.Transaction;
+import java.util.Map;
 
 /** Validates a change set and commits it to the branch. */
 public final class ChangeSetCommit {
@@ -41,16 +43,33 @@ public final class ChangeSetCommit {
         this.uniqueness = new Uniqueness(changeSet, branchOverlay, rowMapper);
     }
 
+    /** Checks a merge, a revert or an erasure. */
     public void check(ChangeSetReader reader, Violations violations) {
         new Constraints(changeSet, reader, rowMapper, violations).check(uniqueness);
-        if (!hasSource) {
+        if (hasSource) {
+            check(
+                    Ownership.of(
+                            context.policy(), branchOverlay.top().reader(), branchOverlay.space()),
+                    violations);
+        }
+    }
+
+    /** Checks a direct write, which must leave the values of a source alone on every branch. */
+    void checkWrite(ChangeSetReader reader, Violations violations) {
+        check(reader, violations);
+        if (branchOverlay.space().branch() != BranchRecord.MAIN) {
+            check(Ownership.ofWrites(context, tx, branchOverlay.space()), violations);
+        }
+    }
+
+    private void check(Ownership owned, Violations violations) {
+        if (owned.isEmpty()) {
             return;
         }
-        Ownership owned =
-                Ownership.of(context.policy(), branchOverlay.top().reader(), branchOverlay.space());
         for (ChangeSet.StagedEntity entry : changeSet.all()) {
             owned.check(
                             rowMapper.of(entry.ref()).type(),
+                            entry.ref(),
                             entry.place(),
                             entry.before(),
                             entry.after())
@@ -75,8 +94,25 @@ public final class ChangeSetCommit {
         }
         if (always || !writer.changed().isEmpty()) {
             new CommitWriter(context, tx, branchOverlay.space())
-                    .write(head, writer.counts(), writer.changed());
+                    .write(
+                            withAnnotations(head, writer.counts()),
+                            writer.counts(),
+                            writer.changed());
         }
         return writer.counts();
+    }
+
+    private CommitCodec.Head withAnnotations(CommitCodec.Head head, Counts counts) {
+        if (!hasSource || counts.byType().values().stream().allMatch(each -> each.deleted() == 0)) {
+            return head;
+        }
+        var annotations = new DeletedAnnotations(context.policy(), tx, branchOverlay.space());
+        for (ChangeSet.StagedEntity entry : changeSet.all()) {
+            Map<Integer, Object> before = entry.before();
+            if (before != null && entry.after() == null) {
+                annotations.add(rowMapper.of(entry.ref()).type(), before);
+            }
+        }
+        return annotations.report(head, counts);
     }
 }

@@ -255,7 +255,7 @@ public final class Committer {
         }
         var changeSetCommit =
                 new ChangeSetCommit(graphContext, tx, branch, branchOverlay, rowMapper, changeSet);
-        changeSetCommit.check(reader, violations);
+        changeSetCommit.checkWrite(reader, violations);
         if (!violations.isEmpty()) {
             throw new WriteRejected(violations.rejected());
         }

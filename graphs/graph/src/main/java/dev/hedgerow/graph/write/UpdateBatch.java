@@ -4,6 +4,7 @@ import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.ColumnUpdate;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.branch.History;
+import dev.hedgerow.graph.branch.Ownership;
 import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.BranchRecord;
@@ -82,7 +83,16 @@ public final class UpdateBatch implements ColumnUpdate.Encoded {
             GraphContext graph, String branch, int schemaVersion, ColumnUpdate update) {
         Optional<BranchRecord> found;
         try (var now = graph.store().snapshot()) {
-            found = BranchRecord.find(now, graph.id(), branch);
+            found =
+                    BranchRecord.find(now, graph.id(), branch)
+                            .filter(each ->
+                                    each.number() == BranchRecord.MAIN
+                                            || !Ownership.ofWrites(
+                                                            graph,
+                                                            now,
+                                                            new BranchKeys(
+                                                                    graph.id(), each.number()))
+                                                    .covers(update.type()));
         }
         return found.filter(UpdateBatch::takesBatches)
                 .map(each -> {

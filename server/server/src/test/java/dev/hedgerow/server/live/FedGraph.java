@@ -110,6 +110,10 @@ public final class FedGraph {
         return server.post(path("/query"), Map.of("cypher", cypher));
     }
 
+    public LiveServer.Answer query(String branch, String cypher) {
+        return server.post(path("/query"), Map.of("at", branch, "cypher", cypher));
+    }
+
     /** With {@code |} between the cells. An error is one row. */
     public List<String> rows(String cypher) {
         LiveServer.Answer answer = query(cypher);

@@ -106,6 +106,30 @@ class SourceShapeTest extends PostgresFixture {
     }
 
     @Test
+    void logAndQueriesReportTheAnnotationsThatTheyDelete() {
+        sql(SHOP);
+        FedGraph graph =
+                follow(
+                        "g",
+                        mapping(
+                                PEOPLE,
+                                query("Dear", "SELECT id, price FROM lines WHERE price > 6")));
+        graph.editSchema(" first: ", " tag: String?\n first: ");
+        graph.editSchema(" price: ", " why: String?\n price: ");
+        graph.editSchema("node Person", "edge Knows: Person -> Person\nnode Person");
+        FedGraph.ok(
+                graph.query(
+                        "MATCH (a:Person {id: 1}), (b:Person {id: 2}), (d:Dear) SET a.tag = 'x', b.tag = 'y', d.why = 'z' CREATE (a)-[:Knows]->(b)"));
+
+        sql("DELETE FROM orders WHERE person = 2; DELETE FROM people WHERE id = 2");
+        graph.awaitRows("MATCH (n) RETURN count(*)", "1");
+        assertThat(command("log g"))
+                .contains(
+                        "deleting annotations: Knows 1, Person.tag 1",
+                        "deleting annotations: Dear.why 1");
+    }
+
+    @Test
     void tableWithItsOwnKeyIsARelationship() {
         sql(
                 ITEMS

@@ -3,6 +3,7 @@ package dev.hedgerow.server.live.sources;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.bolt.BoltLimits;
+import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.harness.FileSearch;
 import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.SeaweedFs;
@@ -18,6 +19,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -28,6 +30,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -40,19 +44,26 @@ class SourceTest {
 
     @TempDir static Path folder;
     private static LiveServer server;
+    private static LiveServer bulk;
 
     @BeforeAll
     static void start() throws IOException {
-        server = new LiveServer(folder);
+        server = new LiveServer(folder.resolve("usual"));
+        bulk = LiveServer.withSmallTransactions(folder.resolve("bulk"));
     }
 
     @AfterAll
     static void stop() {
         server.close();
+        bulk.close();
     }
 
     private static FedGraph items(String name) {
-        var graph = new FedGraph(server, name);
+        return items(server, name);
+    }
+
+    private static FedGraph items(LiveServer host, String name) {
+        var graph = new FedGraph(host, name);
         return graph.add(Map.of("address", graph.file("items.csv", "id,n\n1,10\n2,20\n")));
     }
 
@@ -134,13 +145,116 @@ class SourceTest {
         graph.awaitRows(ALL, "1|11");
     }
 
+    private static void reserve(FedGraph graph, Map<String, Set<String>> types) {
+        var id = new GraphId(server.get(graph.path("")).text("id"));
+        var _ =
+                server.runtime()
+                        .core()
+                        .store()
+                        .transact(tx -> {
+                            Graphs.reserve(tx, id, types);
+                            return id;
+                        });
+    }
+
+    /** Writes as earlier releases allowed it on branches. */
+    private static String writeUnchecked(FedGraph graph, String branch, String cypher) {
+        reserve(graph, Map.of());
+        String commit = FedGraph.ok(graph.query(branch, cypher)).get("commit").asString();
+        reserve(graph, Map.of("Item", Set.of("id", "n")));
+        return commit;
+    }
+
+    private static FedGraph manyItems(LiveServer host, String name) {
+        FedGraph graph = items(host, name);
+        change(
+                        graph,
+                        IntStream.rangeClosed(1, 3_000)
+                                .mapToObj(id -> id + ",1\n")
+                                .collect(Collectors.joining()))
+                .await("fresh");
+        return graph;
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void branchRefusesAtOnceWhatItCouldNeverMerge(boolean isBulk) {
+        LiveServer host = isBulk ? bulk : server;
+        FedGraph graph = manyItems(host, "early");
+        graph.editSchema(" n: I64", " own: String?\n n: I64");
+        graph.post("/branches", Map.of("name", "work"));
+        String schema = host.get(graph.path("/schema")).text("text");
+
+        assertThat(
+                        List.of(
+                                graph.query("work", "MATCH (i:Item) SET i.n = 0"),
+                                graph.query("work", "MATCH (i:Item) DELETE i"),
+                                graph.query("work", "CREATE (:Item {id: 0, n: 9})"),
+                                host.post(
+                                        graph.path("/load?on=work"),
+                                        "{\"type\": \"Item\", \"data\": {\"id\": 0}}\n"),
+                                host.post(
+                                        graph.path("/schema/apply"),
+                                        Map.of(
+                                                "on",
+                                                "work",
+                                                "schema",
+                                                schema.replace(" n: I64", " n: String")))))
+                .allSatisfy(answer ->
+                        assertThat(answer.body()).contains("managed by the graph's source"));
+
+        FedGraph.ok(graph.query("work", "MATCH (i:Item {id: 2}) SET i.own = 'mine'"));
+        change(graph, "0,7\n2,5\n").await("fresh");
+        graph.post("/merge", Map.of("from", "main", "into", "work"));
+        graph.post("/merge", Map.of("from", "work"));
+        assertThat(graph.rows("MATCH (i:Item) RETURN i.id, i.n, i.own ORDER BY i.id"))
+                .containsExactly("0|7|null", "2|5|mine");
+    }
+
+    @Test
+    void branchCanUndoItsEarlierWritesToTheSource() {
+        FedGraph graph = items("undone");
+        graph.post("/branches", Map.of("name", "old"));
+        writeUnchecked(graph, "old", "MATCH (a {id: 1}), (b {id: 2}) SET a.n = 0 DELETE b");
+        String last = writeUnchecked(graph, "old", "CREATE (:Item {id: 8})");
+        writeUnchecked(graph, "old", "CREATE (:Item {id: 9})");
+
+        assertThat(graph.query("old", "MATCH (a {id: 1}) SET a.n = 5").body())
+                .contains("managed by the graph's source");
+        FedGraph.ok(
+                graph.query(
+                        "old",
+                        "MATCH (a {id: 1}), (b {id: 9}) SET a.n = 10 DELETE b CREATE (:Item {id: 2, n: 20})"));
+        graph.post("/revert", Map.of("commit", last, "on", "old"));
+        graph.post("/merge", Map.of("from", "old"));
+        assertThat(graph.rows(ALL)).containsExactly("1|10", "2|20");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void snapshotReportsTheAnnotationsThatItDeletes(boolean isBulk) {
+        FedGraph graph = manyItems(isBulk ? bulk : server, "reported");
+        graph.editSchema(" n: I64", " own: String?\n n: I64");
+        graph.editSchema("node Item", "edge Like: Item -> Item\nnode Item");
+        FedGraph.ok(graph.query("MATCH (i:Item) WHERE i.id <= 3 SET i.own = 'mine'"));
+        FedGraph.ok(
+                graph.query("MATCH (a:Item {id: 1}), (b:Item {id: 2}) CREATE (a)-[:Like]->(b)"));
+        change(graph, "1,5\n").await("fresh");
+        assertThat(graph.commits("snapshot"))
+                .extracting(each -> each.get("message").asString())
+                .containsExactly(
+                        "snapshot of the source, deleting annotations: Item.own 2, Like 1",
+                        "snapshot of the source",
+                        "snapshot of the source");
+    }
+
     @Test
     void otherWritersAreRefusedOnEveryPath() {
         FedGraph graph = items("owned");
         String first = graph.commits("snapshot").getFirst().get("commit").asString();
         change(graph, "1,11\n2,20\n").await("fresh");
         graph.post("/branches", Map.of("name", "what-if"));
-        graph.post("/query", Map.of("at", "what-if", "cypher", "MATCH (i:Item) SET i.n = 0"));
+        writeUnchecked(graph, "what-if", "MATCH (i:Item) SET i.n = 0");
 
         assertThat(
                         List.of(
