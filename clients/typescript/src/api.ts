@@ -403,7 +403,7 @@ export interface ChangePassword {
     password: string;
 }
 
-/** A change as a review's timeline keeps it. Long values end in an ellipsis. */
+/** A change as a review's timeline or its stale changes quote it. Long values end in an ellipsis. */
 export interface ChangeQuote {
     /** Absent for a group or a conflict */
     op?: "insert" | "update" | "delete";
@@ -3497,7 +3497,7 @@ export interface StaleChange {
     text: string;
 }
 
-/** The stale changes of a review. No rule merges it, and its digest covers them. */
+/** The stale changes of a review. No rule merges it, and its digest covers which they are. */
 export interface StaleChanges {
     /** The number of them, at most 10,000 */
     total: number;

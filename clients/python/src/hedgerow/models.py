@@ -458,7 +458,7 @@ class ReviewEffect:
 
 @dataclass(frozen=True, slots=True)
 class StaleChanges:
-    """The stale changes of a review. No rule merges it, and its digest covers them."""
+    """The stale changes of a review. No rule merges it, and its digest covers which they are."""
 
     #: The number of them, at most 10,000
     total: int
@@ -488,7 +488,9 @@ class StaleChange:
 
 @dataclass(frozen=True, slots=True)
 class ChangeQuote:
-    """A change as a review's timeline keeps it. Long values end in an ellipsis."""
+    """A change as a review's timeline or its stale changes quote it. Long values end in an
+    ellipsis.
+    """
 
     #: That of a row, the title of a group, the kind of a memory's entry, or the id of a conflict
     label: str

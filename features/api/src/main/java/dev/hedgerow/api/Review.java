@@ -267,7 +267,7 @@ public record Review(
     }
 
     /**
-     * The stale changes of a review. No rule merges it, and its digest covers them.
+     * The stale changes of a review. No rule merges it, and its digest covers which they are.
      *
      * @param total the number of them, at most 10,000
      * @param complete false if there can be more than {@code total}; {@code summary} says why

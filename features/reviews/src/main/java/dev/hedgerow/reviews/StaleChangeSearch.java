@@ -159,19 +159,14 @@ final class StaleChangeSearch implements MergePreview.Visitor, AutoCloseable {
     }
 
     private void add(Key position, ChangedRow row, List<ChangedRow> onTarget) {
+        // without the values, or a counter on a popular node would void every reading and approval
         List<Object> basis =
                 onTarget.stream()
                         .<Object>map(each ->
                                 List.of(
                                         ChangedRow.id(each.change().key()),
-                                        each.label(),
-                                        each.differing().stream()
-                                                .sorted()
-                                                .map(name ->
-                                                        List.of(
-                                                                name,
-                                                                ValueTexts.of(each.after(name))))
-                                                .toList()))
+                                        isRelabelled(each),
+                                        each.differing().stream().sorted().toList()))
                         .toList();
         digests.put(position, hash(ChangedRow.id(row.change().key()) + ValueTexts.of(basis)));
         if (digests.size() > COUNTED_MAX) {
@@ -221,7 +216,10 @@ final class StaleChangeSearch implements MergePreview.Visitor, AutoCloseable {
         return HexFormat.of().formatHex(Digests.sha256(text));
     }
 
-    /** Extends the digest of the preview, so that whoever has read it has seen these changes. */
+    /**
+     * Extends the digest of the preview, so that whoever has read it has seen which changes are
+     * stale, and why.
+     */
     String digest(MergePreview preview) {
         return digests.isEmpty()
                 ? preview.digest()

@@ -3013,7 +3013,7 @@ components:
         password: {type: string}
       additionalProperties: false
     ChangeQuote:
-      description: "A change as a review's timeline keeps it. Long values end in an ellipsis."
+      description: "A change as a review's timeline or its stale changes quote it. Long values end in an ellipsis."
       type: object
       required: [label, nodes, fields, unlistedFields]
       properties:
@@ -5628,7 +5628,7 @@ components:
         onTarget: {type: array, items: {$ref: "#/components/schemas/ChangeQuote"}, description: "What the target has done to those rows since, with the old and the new values"}
         text: {type: string, description: "Both, formatted for a terminal"}
     StaleChanges:
-      description: "The stale changes of a review. No rule merges it, and its digest covers them."
+      description: "The stale changes of a review. No rule merges it, and its digest covers which they are."
       type: object
       required: [total, complete, summary, changes]
       properties:

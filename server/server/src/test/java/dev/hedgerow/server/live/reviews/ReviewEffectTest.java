@@ -190,6 +190,8 @@ final class ReviewEffectTest {
         run("dev", "MATCH (a:Account) SET a.admin = false");
         ok(post("/branches", Map.of("name", "typo", "from", "dev")));
         run("typo", "MATCH (a:Account), (n:Note) SET a.admin = true, n.text = 'the'");
+        // the change is stale from the start, so a further value is no news
+        run("main", "MATCH (a:Account) SET a.other = 0");
         String fix = open("dev");
         String typo = open("typo");
         String seen = get(typo).at("/effect/resolutions").asString();
@@ -245,6 +247,12 @@ final class ReviewEffectTest {
                 "CREATE (:Person {login: 'm', name: 'Dana'})-[:SEES]->(:Vault {name: 'prod'}), (:Person {login: 'o', name: 'Otto'})");
         String match = "MATCH (p:Person {login: 'm'})-[r:SEES]->(v) ";
         run("dev", match + change);
+        // each property is known to have changed, so only its value can alter the digest
+        run(
+                "main",
+                match
+                        + "SET p.age = 29, p.name = 'Dina', p.mail = 'dina@example.com'"
+                        + (isTyped ? "" : ", p:Staff, v.name = 'live'"));
         String review = open("dev");
         String seen = digest(review);
 

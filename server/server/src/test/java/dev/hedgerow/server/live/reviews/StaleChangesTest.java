@@ -205,9 +205,15 @@ final class StaleChangesTest {
         assertThat(graph.post(mia, "/reviews/1/merge", Map.of()).code())
                 .isEqualTo("precondition_failed");
 
-        memo(1, "bonus");
+        onMain("MATCH (i:Invoice {id: 1}) SET i.views = 1");
         assertThat(asRead(mia, "merge", marked).code()).isEqualTo("precondition_failed");
-        ok(asRead(mia, "merge", review()));
+
+        // a counter cannot starve the review
+        JsonNode counted = review();
+        ok(asRead(mia, "approve", counted));
+        onMain("MATCH (i:Invoice {id: 1}) SET i.views = 2");
+        assertThat(review().at("/approvals/users")).hasSize(1);
+        ok(asRead(mia, "merge", counted));
     }
 
     @Test
