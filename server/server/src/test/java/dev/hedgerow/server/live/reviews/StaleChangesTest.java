@@ -3,13 +3,17 @@ package dev.hedgerow.server.live.reviews;
 import static dev.hedgerow.server.live.GraphTour.ok;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.graph.Graph;
 import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.server.live.LiveServer;
 import dev.hedgerow.server.live.LiveServer.Answer;
+import dev.hedgerow.store.Store;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -214,6 +218,52 @@ final class StaleChangesTest {
         onMain("MATCH (i:Invoice {id: 1}) SET i.views = 2");
         assertThat(review().at("/approvals/users")).hasSize(1);
         ok(asRead(mia, "merge", counted));
+    }
+
+    private void expireHistory() {
+        Store store = server.runtime().core().store();
+        Graph open = server.runtime().core().graphs().find("default", "g").orElseThrow();
+        var _ =
+                store.transact(tx -> {
+                    Store.Scope.find(tx, open.keys())
+                            .orElseThrow()
+                            .retain(tx, Optional.of(Duration.ZERO));
+                    return open;
+                });
+        var _ = store.collect();
+    }
+
+    @Test
+    void forkPointOutlastsTheRetentionAndOtherLostStatesAreReported() {
+        create("");
+        addRule();
+        graph.branch(agent, BRANCH, FILE);
+        memo(1, "salary");
+        expireHistory();
+        assertThat(marks(graph.review(agent, BRANCH).json())).containsExactly(RENT_TO_SALARY);
+
+        mergeMainIn();
+        ok(graph.run(agent, BRANCH, LINK));
+        memo(2, "later");
+        // until now, the merge base has kept the state after the first commit
+        mergeMainIn();
+        memo(2, "last");
+        expireHistory();
+        JsonNode review = graph.review(agent, BRANCH).json();
+        assertThat(review.path("notAutomatic").asString("")).contains("older than the retention");
+        assertThat(review.at("/effect/stale/complete").asBoolean()).isFalse();
+    }
+
+    @Test
+    void changeOfADeletedParentKeepsItsBasis() {
+        create("");
+        graph.branch(agent, "agent/parent", FILE);
+        ok(graph.post(agent, "/branches", Map.of("name", BRANCH, "from", "agent/parent")));
+        ok(graph.delete(agent, "agent/parent"));
+        memo(1, "salary");
+        mergeMainIn();
+        ok(graph.run(agent, BRANCH, LINK));
+        assertThat(marks(graph.review(agent, BRANCH).json())).containsExactly(RENT_TO_SALARY);
     }
 
     @Test
