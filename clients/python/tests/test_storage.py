@@ -26,6 +26,19 @@ def test_erased_node_is_in_no_commit(shop: hedgerow.Graph) -> None:
     assert shop.query(COUNT, at=commit).scalar() == 0
 
 
+def test_erasure_by_query_is_planned_first(shop: hedgerow.Graph) -> None:
+    commit = shop.load({"Customer": [{"id_": "gone"}]}).commit
+    shop.query("MATCH (c:Customer) DELETE c")
+    cypher = "MATCH (c:Customer {id_: $id}) RETURN c"
+
+    plan = shop.plan_erasure(cypher, {"id": "gone"})
+    assert [(each.row, each.versions) for each in plan.rows] == [("Customer[gone]", 1)]
+    assert shop.query(COUNT, at=commit).scalar() == 1
+
+    shop.erase_query(cypher, {"id": "gone"}).wait()
+    assert shop.query(COUNT, at=commit).scalar() == 0
+
+
 def test_deleted_graph_comes_back_until_it_is_purged(
     db: hedgerow.Client, shop: hedgerow.Graph
 ) -> None:

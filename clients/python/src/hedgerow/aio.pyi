@@ -29,6 +29,7 @@ from .models import Conflict
 from .models import Dataset
 from .models import DeletedGraph
 from .models import Diff
+from .models import ErasurePlan
 from .models import Fact
 from .models import Failure
 from .models import GraphInfo
@@ -389,8 +390,18 @@ class Graph:
         """Lets the server write a view to ``s3://BUCKET/PREFIX`` or a directory of its machine."""
     async def dump(self, file: str | os.PathLike[str]) -> None:
         """Writes the graph with its history to a file for :meth:`Client.load_dump`."""
-    async def erase(self, type: str, *node_key: str | int, idempotency_key: str | None=None) -> Operation:
-        """Erases a node and its relationships from all history and files, and outputs a report."""
+    async def erase(self, type: str, *node_key: str | int, allow_return: bool=False, idempotency_key: str | None=None) -> Operation:
+        """Erases a node and its relationships from all history and files, and outputs a report.
+
+        Imports and pushes cannot create it again, unless ``allow_return`` is true."""
+    async def erase_query(self, cypher: str, parameters: Mapping[str, Any] | None=None, *, texts: Sequence[str]=(), allow_return: bool=False, idempotency_key: str | None=None) -> Operation:
+        """Erases the nodes and relationships that a query returns, as :meth:`erase` does.
+
+        The query also sees deleted rows, and those of other branches. A row that it returns as
+        ``{row: n, earlier: ['name']}`` stays, and loses the earlier values of those properties.
+        Messages and reviews that contain one of the ``texts`` are erased too."""
+    async def plan_erasure(self, cypher: str, parameters: Mapping[str, Any] | None=None, *, texts: Sequence[str]=()) -> ErasurePlan:
+        """Lists what :meth:`erase_query` would remove, and where the same strings would remain."""
     async def delete(self, *, purge: bool=False, idempotency_key: str | None=None) -> Operation:
         """Deletes the graph, for seven days reversibly. ``purge`` erases it from all files."""
     async def query(self, cypher: str, parameters: Mapping[str, Any] | None=None, *, at: View='main', timeout: float | None=None, max_rows: int | None=None, merged_with: str | None=None, min_commit: str | None=None, min_source_position: str | None=None, message: str | None=None, idempotency_key: str | None=None, wait_for_vectors: bool=False) -> Result:

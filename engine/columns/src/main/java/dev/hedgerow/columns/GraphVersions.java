@@ -140,13 +140,14 @@ public final class GraphVersions {
         this.vectors = new VersionVectors(reader);
     }
 
-    /** A private version of main's head that also has its {@link Graph#deletedRows}. */
+    /** A private version of main's head that also has its {@link GraphView#deletedRows}. */
     public GraphVersion withDeleted(Graph graph, Deadline deadline) {
         GraphVersion head = get(graph, ViewAddress.MAIN, deadline);
-        List<Change> rows =
-                MergedVersionBuilder.attached(
-                        head.tables(), graph.deletedRows(head.commit()).iterator());
-        return head.with(head.tables().with(rows, ResourceAccount.current()::checkpoint));
+        try (GraphView view = graph.view(new ViewAddress.AtCommit(head.commit()))) {
+            List<Change> rows =
+                    MergedVersionBuilder.attached(head.tables(), view.deletedRows().iterator());
+            return head.with(head.tables().with(rows, ResourceAccount.current()::checkpoint));
+        }
     }
 
     /** See {@link FirstLoad.Host#take}. Cached versions make room, as they do for a builder. */

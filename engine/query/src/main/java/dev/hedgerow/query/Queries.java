@@ -458,8 +458,8 @@ public final class Queries {
     }
 
     /**
-     * Runs a read-only query on main together with its {@link Graph#deletedRows}, which the current
-     * account pays for.
+     * Runs a read-only query on main together with its deleted rows, which the current account pays
+     * for.
      */
     public QueryAnswer runWithDeleted(Graph graph, QueryRequest request) {
         return executor.readWithDeleted(graph, request);

@@ -2,8 +2,6 @@ package dev.hedgerow.sources;
 
 import dev.hedgerow.core.cypher.Staleness;
 import dev.hedgerow.core.route.Call;
-import dev.hedgerow.core.route.JsonRecords;
-import dev.hedgerow.cypher.Cancellation;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.kernel.Deadline;
@@ -25,14 +23,10 @@ import java.util.regex.Pattern;
  * Lets queries wait until main has a position of PostgreSQL's log.
  *
  * <p>The checkpoint of a graph advances only with its own changes, so it can stay before a position
- * that its follower has long passed. A reader then stores a {@link Wish}, which the follower
- * answers with a checkpoint, on whichever server it runs.
+ * that its follower has long passed. A reader then stores a {@link SourceStore.Wish}, which the
+ * follower answers with a checkpoint, on whichever server it runs.
  */
 final class AwaitedPositions implements Staleness.Positions {
-    /** By graph. Only the earliest position is stored; the other readers ask again after it. */
-    static final JsonRecords<Wish> WISHES =
-            new JsonRecords<>(SourceStore.CHECKPOINT.space(), "wish", Wish.class);
-
     private static final Pattern POSITION =
             Pattern.compile("([0-7]?\\p{XDigit}{1,7})/(\\p{XDigit}{1,8})");
     private static final Duration TIMEOUT_MAX = Duration.ofMinutes(5);
@@ -41,8 +35,6 @@ final class AwaitedPositions implements Staleness.Positions {
     private static final Duration GRACE = Duration.ofMillis(10);
 
     private static final Duration POLL = Duration.ofMillis(100);
-
-    record Wish(long position) {}
 
     private final SourceContext context;
     private final Store store;
@@ -53,7 +45,7 @@ final class AwaitedPositions implements Staleness.Positions {
     }
 
     @Override
-    public String await(Graph graph, String position, Duration timeout, Cancellation cancellation) {
+    public String await(Graph graph, String position, Duration timeout, Runnable check) {
         long wanted = parse(position);
         String id = graph.id().value();
         Deadline deadline =
@@ -70,20 +62,14 @@ final class AwaitedPositions implements Staleness.Positions {
                     SourceStore.Settings settings = followed(now, id);
                     long reached = reached(now, graph);
                     if (reached >= wanted) {
-                        return Rebuild.position(settings, reached);
+                        return settings.position(reached);
                     }
                     if (deadline.passed(context.clock())
                             || SourceStore.PAUSE.find(now, id).isPresent()) {
                         throw behind(now, graph, settings, wanted);
                     }
                 }
-                if (cancellation.isRequested()) {
-                    throw cancellation
-                            .reason()
-                            .orElseGet(() ->
-                                    HedgerowException.of(
-                                            Failure.CANCELLED, "The query was cancelled"));
-                }
+                check.run();
                 if (asks) {
                     context.write(tx -> ask(tx, id, wanted));
                 }
@@ -130,8 +116,11 @@ final class AwaitedPositions implements Staleness.Positions {
         var _ = followed(tx, graph);
         if (SourceStore.require(SourceStore.CHECKPOINT, tx.snapshot(), graph).position()
                 < position) {
-            if (WISHES.find(tx, graph).filter(each -> each.position() <= position).isEmpty()) {
-                WISHES.put(tx, graph, new Wish(position));
+            if (SourceStore.WISHES
+                    .find(tx, graph)
+                    .filter(each -> each.position() <= position)
+                    .isEmpty()) {
+                SourceStore.WISHES.put(tx, graph, new SourceStore.Wish(position));
             }
             return;
         }
@@ -154,6 +143,6 @@ final class AwaitedPositions implements Staleness.Positions {
         return HedgerowException.of(
                 Failure.BEHIND,
                 "The graph lacks the position %s of its source: %s"
-                        .formatted(Rebuild.position(settings, wanted), reason));
+                        .formatted(settings.position(wanted), reason));
     }
 }

@@ -233,7 +233,7 @@ final class Follower implements Runnable {
         if (wishesRead.filter(each -> !changed.isAfter(each)).isEmpty()) {
             try (var now = context.core().store().snapshot()) {
                 wishes.clear();
-                AwaitedPositions.WISHES
+                SourceStore.WISHES
                         .all(now)
                         .forEach((graph, wish) -> wishes.put(graph, wish.position()));
                 wishesRead = Optional.of(now.stamp());

@@ -101,7 +101,7 @@ final class QueryRefresh {
                                 queries.stream()
                                         .map(TableMap::table)
                                         .collect(Collectors.joining(", ")),
-                                Rebuild.position(settings, snapshot.start().position())),
+                                settings.position(snapshot.start().position())),
                 tx -> record(tx, Optional.of(tx.stamp())));
         // rows without a difference make no commit
         context.write(tx -> record(tx, Optional.empty()));

@@ -98,13 +98,6 @@ final class Rebuild {
         previous = SourceSchema.parse(definition.schema());
     }
 
-    /** A position as its database writes it. */
-    public static String position(Settings settings, long position) {
-        return SourceContext.isTable(settings.address())
-                ? new CommitTimestamp(position).toString()
-                : "%X/%X".formatted(position >>> 32, position & 0xFFFFFFFFL);
-    }
-
     private void begin(Transaction tx) {
         if (SourceStore.PAUSE.find(tx, id).isPresent()) {
             throw HedgerowException.of(
@@ -380,7 +373,7 @@ final class Rebuild {
                 "snapshot of the source"
                         + (loaded.position() == 0
                                 ? ""
-                                : " at " + position(settings, loaded.position()));
+                                : " at " + settings.position(loaded.position()));
         green.publish(message, tx -> record(tx, loaded, tx.stamp()));
         context.write(tx -> {
             // a snapshot without a difference makes no commit

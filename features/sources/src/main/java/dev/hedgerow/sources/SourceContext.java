@@ -64,7 +64,7 @@ final class SourceContext {
         this.events = events;
         this.core = core;
         this.authorizer = authorizer;
-        this.wishes = core.store().lastModified(AwaitedPositions.WISHES.range());
+        this.wishes = core.store().lastModified(SourceStore.WISHES.range());
         Egress.Databases allowed = core.egress().databases();
         this.connectors =
                 new Connectors(

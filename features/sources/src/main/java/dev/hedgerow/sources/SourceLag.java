@@ -1,6 +1,8 @@
 package dev.hedgerow.sources;
 
+import dev.hedgerow.api.Source;
 import dev.hedgerow.core.cypher.Staleness;
+import dev.hedgerow.core.route.ResponseFormats;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
@@ -14,6 +16,15 @@ import java.util.Optional;
 
 /** Since when, and why, a graph is behind its source. */
 record SourceLag(Store store) implements Staleness.Upstream {
+    /** A source is stale while a snapshot is pending, and behind while its log is late. */
+    enum State {
+        FRESH,
+        STALE,
+        BEHIND,
+        PAUSED,
+        LOST
+    }
+
     @Override
     public KeyRange catalog() {
         return SourceStore.SETTINGS.range();
@@ -29,13 +40,31 @@ record SourceLag(Store store) implements Staleness.Upstream {
                     boolean isLatest = commit.isAfter(SourceStore.changed(reader, id));
                     long position = isLatest ? position(reader, id) : positionAt(id, commit);
                     return new Staleness.Status(
-                            behind.isEmpty() ? "fresh" : SourceViews.stateWhileBehind(reader, id),
+                            ResponseFormats.word(
+                                    behind.isEmpty() ? State.FRESH : state(reader, id)),
                             position == 0
                                     ? Optional.empty()
-                                    : Optional.of(Rebuild.position(settings, position)),
-                            behind.map(SourceViews::view),
+                                    : Optional.of(settings.position(position)),
+                            behind.map(SourceLag::view),
                             isLatest);
                 });
+    }
+
+    /** Of a source that is not fresh. */
+    static State state(Reader now, String id) {
+        if (SourceStore.PAUSE.find(now, id).isPresent()) {
+            return State.PAUSED;
+        }
+        return SourceStore.isStale(now, id) || StaleQueries.of(now, id).since().isPresent()
+                ? State.STALE
+                : State.BEHIND;
+    }
+
+    static Source.Period view(Period period) {
+        return new Source.Period(
+                ResponseFormats.time(period.from()),
+                period.to().map(ResponseFormats::time),
+                period.reason());
     }
 
     /** The tables and queries of main have every transaction before it; 0 if that is unknown. */

@@ -71,6 +71,7 @@ public final class SourceStore {
             new JsonRecords<>(SPACE, "deployed", Deployed.class);
     static final JsonRecords<StaleQueries> QUERIES =
             new JsonRecords<>(SPACE, "queries", StaleQueries.class);
+    static final JsonRecords<Wish> WISHES = new JsonRecords<>(SPACE, "wish", Wish.class);
     static final JsonRecords<Lost> LOST = new JsonRecords<>(SPACE, "lost", Lost.class);
     static final JsonRecords<Feed> FEED = new JsonRecords<>(SPACE, "feed", Feed.class);
     public static final JsonRecords<Heartbeat> HEARTBEAT =
@@ -150,6 +151,13 @@ public final class SourceStore {
         /** Whether the other is the same source, perhaps with a new password. */
         boolean isSame(Settings other) {
             return equals(other.withPassword(password));
+        }
+
+        /** A position of its log as the database writes it. */
+        String position(long position) {
+            return address.startsWith(TableConnector.SCHEME)
+                    ? new CommitTimestamp(position).toString()
+                    : "%X/%X".formatted(position >>> 32, position & 0xFFFFFFFFL);
         }
 
         SourcePlanner.Mode mode() {
@@ -308,6 +316,9 @@ public final class SourceStore {
             return new Backoff(attempts, now.plusSeconds(1L << Math.min(attempts, 10)));
         }
     }
+
+    /** The earliest position that a reader waits for. The others ask again after it. */
+    record Wish(long position) {}
 
     /** The branch of the latest rebuild. Only the worker that created it can publish. */
     record Green(String branch) {}
@@ -639,7 +650,7 @@ public final class SourceStore {
                 .ifPresent(settings -> {
                     settings.slot().ifPresent(slot -> tx.delete(member(slot, graph)));
                     OF_SOURCE.forEach(each -> each.delete(tx, graph));
-                    AwaitedPositions.WISHES.delete(tx, graph);
+                    WISHES.delete(tx, graph);
                 });
     }
 

@@ -9,6 +9,7 @@ import dev.hedgerow.graph.Graph;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Page;
+import dev.hedgerow.sources.SourceLag.State;
 import dev.hedgerow.sources.SourceStore.Definition;
 import dev.hedgerow.sources.SourceStore.Fault;
 import dev.hedgerow.sources.SourceStore.Heartbeat;
@@ -23,15 +24,6 @@ import java.util.stream.Stream;
 
 /** Sources as the API shows them, without their passwords. */
 record SourceViews(SourceContext context) {
-    /** A source is stale while a snapshot is pending, and behind while its log is late. */
-    private enum State {
-        FRESH,
-        STALE,
-        BEHIND,
-        PAUSED,
-        LOST
-    }
-
     Source of(Reader now, Graph.CatalogEntry graph, boolean withMapping) {
         String id = graph.id().value();
         if (Clones.isClone(now, id)) {
@@ -47,7 +39,10 @@ record SourceViews(SourceContext context) {
         Optional<Source.Period> behind = behind(now, graph);
         Optional<String> slot = settings.slot().filter(_ -> lost.isEmpty());
         Optional<Heartbeat> beat = slot.flatMap(each -> SourceStore.HEARTBEAT.find(now, each));
-        State state = lost.isPresent() ? State.LOST : state(now, id, behind.isPresent());
+        State state =
+                lost.isPresent()
+                        ? State.LOST
+                        : behind.isPresent() ? SourceLag.state(now, id) : State.FRESH;
         return new Source(
                 graph.name(),
                 settings.address(),
@@ -75,7 +70,7 @@ record SourceViews(SourceContext context) {
                 SourceStore.skipped(now, id).stream().sorted().toList(),
                 SourceStore.HISTORY.find(now, id).stream()
                         .flatMap(each -> each.periods().stream())
-                        .map(SourceViews::view)
+                        .map(SourceLag::view)
                         .toList(),
                 SourceStore.VERIFIED.find(now, id).map(SourceViews::view),
                 withMapping ? Optional.of(Mappings.toJson(definition.tables())) : Optional.empty());
@@ -94,20 +89,7 @@ record SourceViews(SourceContext context) {
                                 .find(now, id)
                                 .flatMap(each ->
                                         SourceLag.of(now, id, each, context.core().store().time())))
-                .map(SourceViews::view);
-    }
-
-    static String stateWhileBehind(Reader now, String id) {
-        return ResponseFormats.word(state(now, id, true));
-    }
-
-    private static State state(Reader now, String id, boolean isBehind) {
-        if (SourceStore.PAUSE.find(now, id).isPresent()) {
-            return State.PAUSED;
-        }
-        return SourceStore.isStale(now, id) || StaleQueries.of(now, id).since().isPresent()
-                ? State.STALE
-                : isBehind ? State.BEHIND : State.FRESH;
+                .map(SourceLag::view);
     }
 
     private static Source.Log log(
@@ -116,7 +98,7 @@ record SourceViews(SourceContext context) {
                 settings.slot().orElseThrow(),
                 Optional.of(SourceStore.require(SourceStore.CHECKPOINT, now, id).position())
                         .filter(each -> each > 0)
-                        .map(each -> Rebuild.position(settings, each)),
+                        .map(each -> settings.position(each)),
                 beat.map(Heartbeat::retainedBytes).orElse(0L));
     }
 
@@ -170,13 +152,6 @@ record SourceViews(SourceContext context) {
                 fault.code().code(),
                 fault.message(),
                 fault.rows());
-    }
-
-    static Source.Period view(Period period) {
-        return new Source.Period(
-                ResponseFormats.time(period.from()),
-                period.to().map(ResponseFormats::time),
-                period.reason());
     }
 
     private static Source.Verification view(SourceStore.Verified verified) {

@@ -270,7 +270,7 @@ final class Subscriber {
                     context.checkMayCommit(tx, graph, settings.allowProtected());
                     next.set(advance(tx, position, continuity, tx.stamp()));
                 };
-        String message = "follow to " + Rebuild.position(settings, position);
+        String message = "follow to " + settings.position(position);
         WriteOutcome.Committed written =
                 write(CommitPolicy.ofSource(advance), rows, message).orThrow();
         if (written.counts().total() > 0) {
@@ -363,7 +363,7 @@ final class Subscriber {
                 context.core()
                         .store()
                         .transact(tx -> {
-                            AwaitedPositions.WISHES.delete(tx, id);
+                            SourceStore.WISHES.delete(tx, id);
                             return reached > checkpoint.position()
                                     ? advance(tx, reached, continuity, checkpoint.changed())
                                     : checkpoint;

@@ -1,5 +1,6 @@
 package dev.hedgerow.connectors;
 
+import dev.hedgerow.connectors.mapper.ComputedProperties;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.files.SourceLocation;

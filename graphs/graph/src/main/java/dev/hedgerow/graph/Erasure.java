@@ -1,6 +1,8 @@
 package dev.hedgerow.graph;
 
+import dev.hedgerow.files.Row;
 import dev.hedgerow.graph.erase.Eraser;
+import dev.hedgerow.graph.erase.ReturningNodes;
 import dev.hedgerow.graph.erase.Subject;
 import dev.hedgerow.graph.erase.Traces;
 import dev.hedgerow.graph.storage.GraphContext;
@@ -11,6 +13,7 @@ import dev.hedgerow.schema.SchemaStep;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Transaction;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,9 +29,11 @@ import java.util.function.Predicate;
  * can be repeated after a crash.
  */
 public final class Erasure {
+    private final GraphContext graph;
     private final Eraser eraser;
 
     Erasure(GraphContext graph, String id) {
+        this.graph = graph;
         eraser = new Eraser(graph, id);
     }
 
@@ -159,5 +164,10 @@ public final class Erasure {
      */
     public Map<String, Long> finish(Transaction tx, String actor, CommitTimestamp upTo) {
         return eraser.finish(tx, actor, upTo);
+    }
+
+    /** The rows, which fail with ROWS_INVALID at one that would create an erased node again. */
+    public Iterator<Row> withoutErased(String branch, Iterator<Row> rows) {
+        return ReturningNodes.refusing(graph, branch, rows);
     }
 }

@@ -1,6 +1,5 @@
 package dev.hedgerow.graph;
 
-import dev.hedgerow.files.Row;
 import dev.hedgerow.graph.Commit.Difference;
 import dev.hedgerow.graph.Commit.ValueOrigin;
 import dev.hedgerow.graph.baseline.Datasets;
@@ -14,8 +13,6 @@ import dev.hedgerow.graph.branch.RowFields;
 import dev.hedgerow.graph.branch.Tags;
 import dev.hedgerow.graph.branch.ValueOrigins;
 import dev.hedgerow.graph.dataset.Importer;
-import dev.hedgerow.graph.erase.DeletedRows;
-import dev.hedgerow.graph.erase.ReturningNodes;
 import dev.hedgerow.graph.index.IndexBackfill;
 import dev.hedgerow.graph.load.Loader;
 import dev.hedgerow.graph.merge.Differences;
@@ -42,7 +39,6 @@ import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Transaction;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -96,19 +92,6 @@ public final class Graph {
     /** The keys of the store that hold the branches, rows and history of this graph. */
     public KeyRange keys() {
         return GraphKeys.all(id());
-    }
-
-    /**
-     * The nodes and relationships that a commit of main lacks, as inserts of their last stored
-     * values on any branch. It reads the whole history, and charges the current account.
-     */
-    public List<Change> deletedRows(CommitTimestamp commit) {
-        return DeletedRows.of(graphContext, commit);
-    }
-
-    /** The rows, which fail with ROWS_INVALID at one that would create an erased node again. */
-    public Iterator<Row> withoutErased(String branch, Iterator<Row> rows) {
-        return ReturningNodes.refusing(graphContext, branch, rows);
     }
 
     /**

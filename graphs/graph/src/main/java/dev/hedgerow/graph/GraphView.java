@@ -6,6 +6,7 @@ import dev.hedgerow.files.RowWriter;
 import dev.hedgerow.graph.baseline.Datasets;
 import dev.hedgerow.graph.branch.CommitPath;
 import dev.hedgerow.graph.branch.History;
+import dev.hedgerow.graph.erase.DeletedRows;
 import dev.hedgerow.graph.index.Finder;
 import dev.hedgerow.graph.merge.MissingCommits;
 import dev.hedgerow.graph.storage.BranchOverlay;
@@ -205,6 +206,14 @@ public final class GraphView implements AutoCloseable {
      */
     public List<MergePreview.Round> rounds(MergeRequest merge, int max) {
         return MissingCommits.rounds(context, merge, branchOverlay, max);
+    }
+
+    /**
+     * The nodes and relationships that this commit of main lacks, as inserts of their last stored
+     * values on any branch. It reads the whole history, and charges the current account.
+     */
+    public List<Change> deletedRows() {
+        return DeletedRows.of(context, open);
     }
 
     /** See {@link Graph#hashKey}. */

@@ -10,6 +10,7 @@ import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.CacheBudget;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.query.Queries;
@@ -22,7 +23,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 
@@ -64,14 +67,27 @@ public final class Staleness {
         /**
          * Returns the position that readers of main have reached.
          *
+         * @param check is called while it waits, and can throw
          * @throws HedgerowException BEHIND after the timeout
          */
-        String await(Graph graph, String position, Duration timeout, Cancellation cancellation);
+        String await(Graph graph, String position, Duration timeout, Runnable check);
     }
 
     /** What a result says about its freshness. */
     public record Report(List<String> warnings, Optional<Source.Freshness> source) {
         static final Report NONE = new Report(List.of(), Optional.empty());
+
+        /** For a protocol without records. */
+        public Optional<Map<String, Object>> sourceFields() {
+            return source.map(each -> {
+                var fields = new LinkedHashMap<String, Object>();
+                fields.put("state", each.state());
+                each.position().ifPresent(position -> fields.put("position", position));
+                fields.put("lagMs", each.lagMs());
+                each.reason().ifPresent(reason -> fields.put("reason", reason));
+                return fields;
+            });
+        }
 
         /** With a position that the result is known to have. */
         Report at(Optional<String> position) {
@@ -129,7 +145,22 @@ public final class Staleness {
                     "A query with 'minSourcePosition' must read main, which the source feeds, got '%.100s'"
                             .formatted(at));
         }
-        return positions.orElseThrow().await(graph, position, timeout, cancellation);
+        return positions
+                .orElseThrow()
+                .await(
+                        graph,
+                        position,
+                        timeout,
+                        () -> {
+                            if (cancellation.isRequested()) {
+                                throw cancellation
+                                        .reason()
+                                        .orElseGet(() ->
+                                                HedgerowException.of(
+                                                        Failure.CANCELLED,
+                                                        "The query was cancelled"));
+                            }
+                        });
     }
 
     /** For a result that contains this commit. */

@@ -12,6 +12,7 @@ import dev.hedgerow.core.route.Call;
 import dev.hedgerow.core.route.Parameters;
 import dev.hedgerow.core.row.LoadResource;
 import dev.hedgerow.database.host.RequestOperation;
+import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowSource;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.CommitPolicy;
@@ -35,6 +36,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestInputStream;
 import java.util.HexFormat;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -417,7 +419,9 @@ final class PushReceiver {
     private void commit(String branch, Patch first, Supplier<Patch> rest) {
         String id = graph.id().value();
         first.schema().ifPresent(text -> applySchema(branch, text));
-        var rows = List.of(RowSource.of("push", graph.withoutErased(branch, first.rows(rest))));
+        Iterator<Row> pushed =
+                core.graphs().erasure(graph.id(), "").withoutErased(branch, first.rows(rest));
+        var rows = List.of(RowSource.of("push", pushed));
         if (!first.rows().isEmpty() || !first.isLast()) {
             var _ =
                     core.loads()

@@ -1,6 +1,5 @@
 package dev.hedgerow.connectors.mapper;
 
-import dev.hedgerow.connectors.ComputedProperties;
 import dev.hedgerow.connectors.Database;
 import dev.hedgerow.connectors.MappedTables;
 import dev.hedgerow.connectors.SourcePlan;

@@ -1,7 +1,6 @@
 package dev.hedgerow.graph.erase;
 
 import dev.hedgerow.graph.Change;
-import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.BranchRecord;
@@ -26,31 +25,29 @@ import java.util.Map;
 public final class DeletedRows {
     private DeletedRows() {}
 
-    /** See {@code Graph.deletedRows}. */
-    public static List<Change> of(GraphContext graph, CommitTimestamp commit) {
+    /** See {@code GraphView.deletedRows}. */
+    public static List<Change> of(GraphContext graph, BranchSnapshot main) {
         ResourceAccount account = ResourceAccount.current();
         var stored =
                 new StoredRows(graph, graph.store().versions().settle(_ -> account.checkpoint()));
         var changes = new ArrayList<Change>();
-        try (var main = BranchSnapshot.open(graph, new ViewAddress.AtCommit(commit))) {
-            RowMapper rows = graph.rows(main.branch().schemaVersion());
-            for (TypeRowCodec codec : rows.all()) {
-                EntityType type = codec.type();
-                if (rows.schema().isOpen() && !codec.isOpen()) {
-                    continue;
-                }
-                lastVersions(stored, type, main.layers(), commit)
-                        .forEach((row, version) -> {
-                            Change change =
-                                    Change.between(
-                                            null,
-                                            rows.entity(
-                                                    row,
-                                                    codec.decode(version.value().orElseThrow())));
-                            account.reserve(change.heapBytes());
-                            changes.add(change);
-                        });
+
+        RowMapper rows = graph.rows(main.branch().schemaVersion());
+        for (TypeRowCodec codec : rows.all()) {
+            EntityType type = codec.type();
+            if (rows.schema().isOpen() && !codec.isOpen()) {
+                continue;
             }
+            lastVersions(stored, type, main.layers(), main.timestamp())
+                    .forEach((row, version) -> {
+                        Change change =
+                                Change.between(
+                                        null,
+                                        rows.entity(
+                                                row, codec.decode(version.value().orElseThrow())));
+                        account.reserve(change.heapBytes());
+                        changes.add(change);
+                    });
         }
         return changes;
     }

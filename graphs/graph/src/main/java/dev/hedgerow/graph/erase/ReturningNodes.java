@@ -24,7 +24,7 @@ import java.util.Optional;
 public final class ReturningNodes {
     private ReturningNodes() {}
 
-    /** See {@code Graph.withoutErased}. */
+    /** See {@code Erasure.withoutErased}. */
     public static Iterator<Row> refusing(GraphContext graph, String branch, Iterator<Row> rows) {
         if (graph.store().transact(tx -> new ErasedNodes(tx, graph.id()).isEmpty())) {
             return rows;

@@ -448,7 +448,7 @@ final class LocalTransaction implements OpenTransaction {
         }
         Staleness.Report behind =
                 context.core().staleness().of(database.graph(), database.at(), stream.commit());
-        behind.source().ifPresent(each -> metadata.put("source", Summaries.source(each)));
+        behind.sourceFields().ifPresent(each -> metadata.put("source", each));
         List<Map<String, Object>> warnings =
                 start.hidesWarnings()
                         ? List.of()

@@ -1,6 +1,5 @@
 package dev.hedgerow.bolt.session;
 
-import dev.hedgerow.api.Source;
 import dev.hedgerow.cypher.Counters;
 import dev.hedgerow.cypher.Notification;
 import dev.hedgerow.cypher.PreparedQuery;
@@ -186,14 +185,5 @@ final class Summaries {
                 "INFORMATION",
                 "category",
                 "GENERIC");
-    }
-
-    static Map<String, Object> source(Source.Freshness source) {
-        var fields = new LinkedHashMap<String, Object>();
-        fields.put("state", source.state());
-        source.position().ifPresent(each -> fields.put("position", each));
-        fields.put("lagMs", source.lagMs());
-        source.reason().ifPresent(each -> fields.put("reason", each));
-        return fields;
     }
 }

@@ -161,6 +161,10 @@ public record ClonePair(LiveServer origin, LiveServer local, String name, Kind k
 
     /** Erases an item in the origin. */
     public void erase(int k) {
+        erase(k, false);
+    }
+
+    public void erase(int k, boolean mayReturn) {
         JsonNode key =
                 ok(origin.cypher(
                                 origin.token(),
@@ -176,7 +180,13 @@ public record ClonePair(LiveServer origin, LiveServer local, String name, Kind k
                 origin,
                 origin.post(
                         path("/erase"),
-                        Map.of("type", kind.isOpen() ? "Node" : "Item", "key", key)));
+                        Map.of(
+                                "type",
+                                kind.isOpen() ? "Node" : "Item",
+                                "key",
+                                key,
+                                "allowReturn",
+                                mayReturn)));
     }
 
     /** Creates a local branch with one statement. */

@@ -438,6 +438,8 @@ final class CommandLineTest {
                 graph delete renamed --yes
                 graph list --deleted => renamed
                 graph undelete renamed --as again => again
+                erase again => exit 2
+                erase again --query MATCH(t:Town{code:$c})RETURN(t) -p c=B --dry-run => Town\\[B].*the row.*Relationships that go
                 erase again Town B --yes
                 schema plan again %dir/less.pg --allow-data-loss => people
                 schema apply again %dir/less.pg --allow-data-loss --yes --no-wait => (?<op>op_\\w+)

@@ -163,10 +163,15 @@ final class ErasureQueryTest {
                         "Customer2:Bob Stone", "Invoice1:-=5", "Invoice2:Elm Road=7", "Note2:->2");
         assertThat(rows("agent", ALL)).contains("Invoice1:-=6").hasSize(4);
         assertThat(server.get(GRAPH + "/reviews/1").text("title")).isEqualTo("[erased]");
+        JsonNode review = ok(server.get(GRAPH + "/reviews/1"));
         ok(
                 server.post(
                         GRAPH + "/reviews/1/merge",
-                        Map.of("ifVersion", server.get(GRAPH + "/reviews/1").text("version"))));
+                        Map.of(
+                                "ifFrom",
+                                review.get("commit"),
+                                "ifResolutions",
+                                review.at("/effect/resolutions"))));
         assertThat(rows("main", ALL))
                 .containsExactly(
                         "Customer2:Bob Stone",

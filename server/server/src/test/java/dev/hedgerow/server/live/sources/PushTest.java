@@ -121,6 +121,20 @@ final class PushTest {
                         seen.json().at("/effect/resolutions")));
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"TYPED", "OPEN"})
+    void pushBringsNoErasedNodeBack(Kind kind) {
+        ClonePair pair = cloned(kind);
+        pair.branch("early", "MERGE (i:Item {k: 90}) SET i.name = 'Ada'");
+        pair.write("MERGE (i:Item {k: 90}) SET i.name = 'Ada'");
+        pair.erase(90);
+        var _ = pair.pulled();
+
+        assertThat(pair.push("early", Map.of()).body())
+                .contains("this node was erased", "--allow-return");
+        assertThat(origin.get(pair.path("/branches")).body()).doesNotContain("early");
+    }
+
     @Test
     void pushRemovesTheLabelsAndPropertiesThatItsUpdatesOmit() {
         ClonePair pair = cloned(Kind.OPEN);

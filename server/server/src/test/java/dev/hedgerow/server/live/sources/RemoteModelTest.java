@@ -189,7 +189,8 @@ final class RemoteModelTest {
         private void erase(int k) {
             if (!model.rows("main", "MATCH (i:Item {k: %d}) RETURN 1".formatted(k)).equals("[]")) {
                 steps.add("erase " + k);
-                pair.erase(k);
+                // later steps create the item again
+                pair.erase(k, true);
                 model.erase(k);
             }
         }

@@ -355,6 +355,23 @@ final class DatasetTest {
 
         assertThat(erasure.toString()).contains("succeeded", "dataset 'default'");
         assertThat(FileSearch.filesWith(server.data(), secret)).isEmpty();
+        assertThat(graph.load(SYNC, FILE, people(rows)).body())
+                .contains("was erased", "--allow-return", key);
+        assertThat(FileSearch.filesWith(server.data(), secret)).isEmpty();
+
+        var allowed =
+                Map.of(
+                        "type",
+                        kind.isOpen() ? "Node" : "Person",
+                        "key",
+                        List.of(key),
+                        "allowReturn",
+                        true);
+        assertThat(
+                        server.ended(graph.post("/erase", allowed).get("id").asString())
+                                .at("/output/removed")
+                                .toString())
+                .isEqualTo("{\"bans of returning nodes\":1}");
         sync(graph, rows);
         assertThat(graph.query(ALL)).contains(secret);
     }

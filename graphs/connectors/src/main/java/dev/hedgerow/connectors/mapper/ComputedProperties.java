@@ -1,6 +1,7 @@
-package dev.hedgerow.connectors;
+package dev.hedgerow.connectors.mapper;
 
-import dev.hedgerow.connectors.mapper.Declarations;
+import dev.hedgerow.connectors.ChangeLog;
+import dev.hedgerow.connectors.TableMap;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.Schemas;
@@ -45,7 +46,7 @@ public final class ComputedProperties {
     }
 
     /** Whether each property has all its inputs, or keeps its value because none has changed. */
-    boolean canCompute(Map<String, @Nullable Object> row) {
+    public boolean canCompute(Map<String, @Nullable Object> row) {
         return all.stream()
                 .allMatch(each -> unchanged(each, row) % Math.max(1, each.inputs().size()) == 0);
     }
@@ -57,7 +58,7 @@ public final class ComputedProperties {
     }
 
     /** Adds the values for a row to its properties, or returns why one cannot be computed. */
-    Optional<Violation> compute(
+    public Optional<Violation> compute(
             Map<String, @Nullable Object> row,
             String place,
             Map<String, @Nullable Object> properties) {
