@@ -143,7 +143,7 @@ public final class Core {
                         engine, authorizer, databases, catalog, schemas, operationResource, egress);
         cypher = new CypherResource(engine, authorizer, databases, staleness, transactions);
 
-        erasures = new ErasureResource(engine, authorizer, operationResource);
+        erasures = new ErasureResource(engine, authorizer, operationResource, staleness);
         storage =
                 new StorageResource(
                         engine,

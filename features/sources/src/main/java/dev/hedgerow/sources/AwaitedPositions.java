@@ -1,5 +1,6 @@
 package dev.hedgerow.sources;
 
+import dev.hedgerow.connectors.ChangeLog;
 import dev.hedgerow.core.cypher.Staleness;
 import dev.hedgerow.core.route.Call;
 import dev.hedgerow.graph.Branch;
@@ -7,6 +8,7 @@ import dev.hedgerow.graph.Graph;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.query.Release;
 import dev.hedgerow.query.Releases;
 import dev.hedgerow.store.KeyRange;
@@ -16,6 +18,7 @@ import dev.hedgerow.store.Transaction;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToLongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -46,7 +49,48 @@ final class AwaitedPositions implements Staleness.Positions {
 
     @Override
     public String await(Graph graph, String position, Duration timeout, Runnable check) {
-        long wanted = parse(position);
+        return await(graph, parse(position), timeout, check, now -> reached(now, graph));
+    }
+
+    @Override
+    public void catchUp(Graph graph, Duration timeout) {
+        String id = graph.id().value();
+        Optional<SourceStore.Settings> source =
+                context.read(now -> SourceStore.SETTINGS.find(now, id));
+        Optional<String> slot =
+                source.filter(each -> !SourceContext.isTable(each.address()))
+                        .flatMap(SourceStore.Settings::slot);
+        Optional<Long> head =
+                slot.flatMap(name -> {
+                    try (ChangeLog log = context.feed(name).log(name)) {
+                        return log.extent().map(ChangeLog.Extent::head);
+                    }
+                });
+        if (head.isPresent()) {
+            var _ =
+                    await(
+                            graph,
+                            head.get(),
+                            timeout,
+                            ResourceAccount.current()::checkpoint,
+                            now -> SourceLag.position(now, id));
+            return;
+        }
+        source.flatMap(each -> context.read(now -> SourceLag.of(now, id, each, context.now())))
+                .ifPresent(lag -> {
+                    throw HedgerowException.of(
+                            Failure.BEHIND,
+                            "The graph must be equal to its source, but %s: see 'hedgerow source show'"
+                                    .formatted(lag.reason()));
+                });
+    }
+
+    private String await(
+            Graph graph,
+            long wanted,
+            Duration timeout,
+            Runnable check,
+            ToLongFunction<Reader> position) {
         String id = graph.id().value();
         Deadline deadline =
                 context.clock().deadline(timeout).min(context.clock().deadline(TIMEOUT_MAX));
@@ -60,7 +104,7 @@ final class AwaitedPositions implements Staleness.Positions {
                 boolean asks = grace.passed(context.clock());
                 try (var now = store.snapshot()) {
                     SourceStore.Settings settings = followed(now, id);
-                    long reached = reached(now, graph);
+                    long reached = position.applyAsLong(now);
                     if (reached >= wanted) {
                         return settings.position(reached);
                     }

@@ -263,10 +263,15 @@ final class SourceContext {
         }
         List<Violation> rows =
                 e.failure() == Failure.ROWS_INVALID
-                        ? e.violations().stream().limit(ROWS_MAX).toList()
+                        ? e.violations().stream()
+                                .limit(ROWS_MAX)
+                                .map(each -> each.reworded(each.problem(), ofSource(each.fix())))
+                                .toList()
                         : List.of();
         SourceStore.FAULT.put(
-                tx, graph, new Fault(now(), e.failure(), String.valueOf(e.getMessage()), rows));
+                tx,
+                graph,
+                new Fault(now(), e.failure(), ofSource(String.valueOf(e.getMessage())), rows));
         if (needsUser(e)) {
             SourceStore.pause(tx, graph, now());
         }
@@ -275,6 +280,13 @@ final class SourceContext {
                 new GraphId(graph),
                 EventType.SOURCE_FAILED,
                 Map.of("code", e.failure().code()));
+    }
+
+    /** Replaces the advice for a write or a load that refers to a missing node. */
+    private static String ofSource(String advice) {
+        return advice.replaceAll(
+                "(add the node in the same request|load the node too), or correct the key( and its type)?",
+                "that row can belong to another tenant: correct the key or remove the reference from the mapping, and run 'hedgerow source resume'");
     }
 
     static HedgerowException superseded() {

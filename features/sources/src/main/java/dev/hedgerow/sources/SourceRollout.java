@@ -404,7 +404,7 @@ final class SourceRollout implements DeployedSource {
                     // its message can have the values of rows, and differs from graph to graph
                     throw HedgerowException.of(
                             Failure.WRONG_STATE,
-                            "The snapshot of the source has failed with %s: see 'hedgerow source show', and apply the directory again when the graph is fresh"
+                            "The snapshot of the source has failed with %s: correct what 'hedgerow source show' names, run 'hedgerow source resume', and apply the directory again"
                                     .formatted(fault.code().code()));
                 });
         return true;

@@ -105,7 +105,10 @@ public final class SourceCommands implements PlainCommand.Group {
         }
         requireNoProblems(
                 plan,
-                save.map(file -> "edit %s, and pass it as --mapping".formatted(file)).orElse(SAVE));
+                save.map(file ->
+                                "edit %s, and pass it as --mapping, or apply its directory"
+                                        .formatted(file))
+                        .orElse(SAVE));
         return session.answer(
                 plan,
                 _ -> {

@@ -90,7 +90,7 @@ public final class OperationOutputs {
         if (isEmpty(report)) {
             terminal.out()
                     .println(
-                            "NO ROW WAS FOUND: it never existed, or was removed before. Check the name and the key.");
+                            "NO ROW WAS FOUND: it never existed, was removed before, or has no earlier values. Check the name and the key, or the query.");
         }
         if (!report.path("remaining").isEmpty()) {
             terminal.out().println("Copies can remain in:");

@@ -10,6 +10,7 @@ import dev.hedgerow.api.StorageEndpoints.EraseNodeRequest;
 import dev.hedgerow.core.access.Authorizer;
 import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.access.Privilege;
+import dev.hedgerow.core.cypher.Staleness;
 import dev.hedgerow.core.operation.OperationResource;
 import dev.hedgerow.core.route.Call;
 import dev.hedgerow.core.route.Route;
@@ -34,6 +35,7 @@ import java.util.Optional;
 public final class ErasureResource {
     private static final String ERASE = "erase a node";
     private static final String PREVIEW = "preview an erasure";
+    private static final Duration CATCH_UP_MAX = Duration.ofMinutes(1);
     private static final int TEXTS_MAX = 100;
     private static final int TEXT_MIN = 4;
     private static final int TEXT_MAX = 1_024;
@@ -45,8 +47,14 @@ public final class ErasureResource {
     private final Engine engine;
     private final Authorizer authorizer;
     private final OperationResource operations;
+    private final Staleness staleness;
 
-    public ErasureResource(Engine engine, Authorizer authorizer, OperationResource operations) {
+    public ErasureResource(
+            Engine engine,
+            Authorizer authorizer,
+            OperationResource operations,
+            Staleness staleness) {
+        this.staleness = staleness;
         this.engine = engine;
         this.authorizer = authorizer;
         this.operations = operations;
@@ -147,6 +155,8 @@ public final class ErasureResource {
                                 Optional.empty(),
                                 LIMITS)
                         .chargedTo(principal.account());
+        // The query must see what the database has deleted or made anonymous, and that value stays.
+        staleness.catchUp(graph, CATCH_UP_MAX);
         return engine.preview(
                 principal.origin(),
                 principal.account(),

@@ -62,7 +62,6 @@ public final class Staleness {
             boolean isLatest) {}
 
     /** Waits for the log of a source. */
-    @FunctionalInterface
     public interface Positions {
         /**
          * Returns the position that readers of main have reached.
@@ -71,6 +70,13 @@ public final class Staleness {
          * @throws HedgerowException BEHIND after the timeout
          */
         String await(Graph graph, String position, Duration timeout, Runnable check);
+
+        /**
+         * Waits until main has all that its source has committed, if it has one.
+         *
+         * @throws HedgerowException BEHIND
+         */
+        void catchUp(Graph graph, Duration timeout);
     }
 
     /** What a result says about its freshness. */
@@ -131,6 +137,11 @@ public final class Staleness {
     /** Sets who waits for positions, before the server serves. */
     public void awaitWith(Positions waiter) {
         positions = Optional.of(waiter);
+    }
+
+    /** As {@link Positions#catchUp}. */
+    public void catchUp(Graph graph, Duration timeout) {
+        positions.ifPresent(each -> each.catchUp(graph, timeout));
     }
 
     /** As {@link Positions#await}. */

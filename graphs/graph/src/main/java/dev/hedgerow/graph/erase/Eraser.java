@@ -81,12 +81,9 @@ public final class Eraser {
                                 .versions()
                                 .settle(_ -> ResourceAccount.current().checkpoint()));
         TypeHistory schemas = schemas();
-        return new Occurrences(
-                        graph,
-                        schemas,
-                        stored,
-                        new NodeIdentity(graph, schemas).complete(subject, stored))
-                .find(otherTexts);
+        Subject whole = new NodeIdentity(graph, schemas).complete(subject, stored);
+        var _ = deletable(whole);
+        return new Occurrences(graph, schemas, stored, whole).find(otherTexts);
     }
 
     /** See {@code Erasure.search}. */
@@ -313,7 +310,8 @@ public final class Eraser {
         return true;
     }
 
-    private boolean deleteAtHeads(Subject subject, String actor) {
+    /** The rows of each commit that deletes them, after a check that every branch allows it. */
+    private List<List<Ref>> deletable(Subject subject) {
         List<Ref> all =
                 Stream.<Ref>concat(subject.nodes().stream(), subject.edges().stream()).toList();
         // rows can depend on each other, so those of a query go together
@@ -331,8 +329,12 @@ public final class Eraser {
                 var _ = graph.store().transact(tx -> deletion(tx, name, nodes).isPresent());
             }
         }
+        return groups;
+    }
+
+    private boolean deleteAtHeads(Subject subject, String actor) {
         boolean hasDeleted = false;
-        for (List<Ref> nodes : groups) {
+        for (List<Ref> nodes : deletable(subject)) {
             for (String name : graph.store().transact(this::branchNames)) {
                 while (graph.store()
                         .transact(tx -> delete(tx, name, nodes, message(subject), actor))) {
@@ -397,7 +399,7 @@ public final class Eraser {
         if (!violations.isEmpty()) {
             throw HedgerowException.refused(
                     Failure.ROWS_INVALID,
-                    "The schema of the branch '%s' does not allow the deletion of the node: %s"
+                    "The branch '%s' does not allow the deletion of these rows: %s. Delete them first, in the database if a source owns them, or erase only their earlier values"
                             .formatted(name, violations.first().getFirst()),
                     violations.first());
         }

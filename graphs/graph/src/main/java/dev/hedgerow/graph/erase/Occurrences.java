@@ -22,11 +22,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The dry run of an erasure: one pass over all stored rows and messages. It writes nothing. */
@@ -48,18 +48,21 @@ final class Occurrences {
     /** Those that changed the subject, and so lose their messages. */
     private final Set<CommitTimestamp> commits = new HashSet<>();
 
-    /** Each place counts once for each branch that has a version of it. */
+    /**
+     * The places of one value. Those after the first ones count once for each branch that has a
+     * version of them, so that they need no memory.
+     */
     private static final class Places {
-        final Set<String> first = new LinkedHashSet<>();
-        String last = "";
+        final Map<Object, String> first = new LinkedHashMap<>();
+        Object last = "";
         long count;
 
-        void add(String place) {
-            if (!place.equals(last) && !first.contains(place)) {
+        void add(Object place, Supplier<String> name) {
+            if (!place.equals(last) && !first.containsKey(place)) {
                 count++;
                 last = place;
                 if (first.size() < PLACES_MAX) {
-                    first.add(place);
+                    first.put(place, name.get());
                 }
             }
         }
@@ -82,6 +85,7 @@ final class Occurrences {
                 Stream.<Ref>concat(subject.nodes().stream(), subject.edges().stream())
                         .filter(this::isVisible)
                         .toList();
+        subject.words().forEach(values::add);
         Stream.concat(
                         earlier.strings(),
                         rows.stream()
@@ -126,7 +130,7 @@ final class Occurrences {
                                 new ErasurePreview.Occurrence(
                                         each.getKey(),
                                         each.getValue().count,
-                                        List.copyOf(each.getValue().first)))
+                                        List.copyOf(each.getValue().first.values())))
                         .sorted(Comparator.comparingLong(ErasurePreview.Occurrence::count))
                         .toList(),
                 notes);
@@ -181,13 +185,20 @@ final class Occurrences {
                             Words.strings(value)
                                     .flatMap(values::in)
                                     .forEach(word ->
-                                            add(
-                                                    word,
-                                                    name(row)
-                                                            + "."
-                                                            + (part instanceof Integer number
-                                                                    ? property(row, number)
-                                                                    : part))));
+                                            places(word)
+                                                    .add(
+                                                            List.of(row, part),
+                                                            () ->
+                                                                    name(row)
+                                                                            + "."
+                                                                            + (part
+                                                                                            instanceof
+                                                                                            Integer
+                                                                                                    number
+                                                                                    ? property(
+                                                                                            row,
+                                                                                            number)
+                                                                                    : part))));
         } else if (row instanceof EdgeRef) {
             relationships.add(row);
         }
@@ -196,12 +207,12 @@ final class Occurrences {
     private void search(String text, String place) {
         account.checkpoint();
         if (!traces.isNamedIn(text)) {
-            values.in(text).forEach(word -> add(word, place));
+            values.in(text).forEach(word -> places(word).add(place, () -> place));
         }
     }
 
-    private void add(String value, String place) {
-        places.computeIfAbsent(value, _ -> new Places()).add(place);
+    private Places places(String value) {
+        return places.computeIfAbsent(value, _ -> new Places());
     }
 
     /** By number, with those that were dropped; in an open graph by name. */

@@ -104,8 +104,16 @@ final class SelectedRows {
                             .orElseThrow(() ->
                                     HedgerowException.of(
                                             Failure.INVALID_REQUEST,
-                                            "Each of 'earlier' must be a property of %s that is not in its key, got '%.100s': correct the name, or erase the whole row"
-                                                    .formatted(type.name(), name))));
+                                            "Each of 'earlier' must be a property of %s that is not in its key, got '%.100s': use one of %.300s, or erase the whole row"
+                                                    .formatted(
+                                                            type.name(),
+                                                            name,
+                                                            type.properties().stream()
+                                                                    .filter(each ->
+                                                                            !type.key()
+                                                                                    .contains(each))
+                                                                    .map(Property::name)
+                                                                    .toList()))));
         }
         return new Subject.Earlier(row, numbers, List.of());
     }

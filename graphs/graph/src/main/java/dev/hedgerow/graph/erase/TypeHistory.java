@@ -10,8 +10,10 @@ import dev.hedgerow.store.Reader;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Set;
@@ -25,6 +27,7 @@ final class TypeHistory {
     private final NavigableMap<Integer, List<EntityType>> types = new TreeMap<>();
 
     private final List<Copy> copies = new ArrayList<>();
+    private final Map<Integer, RowMapper> mappers = new HashMap<>();
 
     TypeHistory(Reader now, GraphContext graph) {
         versions = graph.versions(now);
@@ -63,12 +66,15 @@ final class TypeHistory {
 
     /** The mapper of the newest schema that has a type. */
     RowMapper newest(GraphContext graph, int type) {
-        return graph.rows(
-                versions.reversed().stream()
-                        .filter(schema -> schema.find(type).isPresent())
-                        .findFirst()
-                        .orElseThrow()
-                        .version());
+        return mappers.computeIfAbsent(
+                type,
+                _ ->
+                        graph.rows(
+                                versions.reversed().stream()
+                                        .filter(schema -> schema.find(type).isPresent())
+                                        .findFirst()
+                                        .orElseThrow()
+                                        .version()));
     }
 
     /**

@@ -205,6 +205,40 @@ class SourceFreshnessTest extends PostgresFixture {
     }
 
     @Test
+    void erasureOfEarlierValuesWaitsForTheSource() {
+        FedGraph graph = tenant(0, TABLE);
+        String first = ok(graph.query(TOTAL)).get("commit").asString();
+        var earlier = Map.of("cypher", "MATCH (o:Order) RETURN {row: o, earlier: ['total']}");
+        assertThat(
+                        server.post(
+                                        graph.path("/erase/dry-run"),
+                                        Map.of("cypher", "MATCH (o:Order) RETURN o"))
+                                .body())
+                .contains("in the database if a source owns them");
+        graph.act("pause");
+        sql("UPDATE orders SET total = 0");
+        assertThat(server.post(graph.path("/erase"), earlier).body())
+                .contains("\"behind\"", "it is paused");
+
+        graph.act("resume");
+        server.ended(graph.post("/erase", earlier).get("id").asString());
+
+        assertThat(
+                        graph.post(
+                                        "/query",
+                                        Map.of(
+                                                "cypher",
+                                                "MATCH (o:Order) RETURN o.id, o.total",
+                                                "at",
+                                                first))
+                                .get("rows")
+                                .toString())
+                .isEqualTo("[[1,null]]");
+        assertThat(read(server, TOTAL, write("UPDATE orders SET total = total + 3")))
+                .isEqualTo("3");
+    }
+
+    @Test
     void positionThatCannotBeAwaitedIsRefused() {
         var graph = new FedGraph(server, "t1");
         assertThat(ok(graph.query("RETURN 1")).has("source")).isFalse();

@@ -226,6 +226,21 @@ class SourceShapeTest extends PostgresFixture {
     }
 
     @Test
+    void referenceIntoAnotherTenantNamesThatCause() {
+        sql(SHOP + "ALTER TABLE people ADD boss int REFERENCES people");
+        FedGraph one =
+                tenant(
+                        1,
+                        PEOPLE.replace(
+                                "}",
+                                ", 'references': [{'edge': 'Boss', 'columns': ['boss'], 'target': 'public.people'}]}"));
+        sql("UPDATE people SET boss = 2 WHERE id = 1");
+        assertThat(one.await("paused").get("failure").toString())
+                .contains("another tenant")
+                .doesNotContain("same request");
+    }
+
+    @Test
     void childWithTwoParentsMustChoose() {
         sql(
                 SHOP
