@@ -262,7 +262,8 @@ def _review_lines(review: models.Review) -> list[str]:
         if stale := effect.stale:
             lines.append(f"! {stale.summary}")
             for each in stale.changes:
-                lines += f"  {each.id}  {each.text}".split("\n")
+                own, *on_target = each.text.split("\n    since on ")
+                lines += [f"  {each.id}  {own}", *(f"    since on {line}" for line in on_target)]
     for event in review.timeline[1:]:
         # the text of that event is the former title
         text = f": {event.text}" if event.text and event.kind != "retitled" else ""

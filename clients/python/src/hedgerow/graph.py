@@ -350,7 +350,8 @@ class Graph(QueryMethods, HistoryMethods, MergeMethods):
         self, cypher: str, parameters: Mapping[str, Any] | None = None, *, texts: Sequence[str] = ()
     ) -> ErasurePlan:
         """Lists what :meth:`erase_query` would remove, and where the same strings would remain."""
-        call = Call("POST", self._path("erase", "dry-run"), body=_erasure(cypher, parameters, texts))
+        body = _erasure(cypher, parameters, texts)
+        call = Call("POST", self._path("erase", "dry-run"), body=body)
         return build(ErasurePlan, self._transport.json(call))
 
     def delete(self, *, purge: bool = False, idempotency_key: str | None = None) -> Operation:

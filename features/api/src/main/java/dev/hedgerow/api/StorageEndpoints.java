@@ -38,9 +38,10 @@ public interface StorageEndpoints {
     /** Lists what an erasure would remove, and where the same strings would remain. */
     Endpoint<EraseNodeRequest, Graph.ErasurePlan> DRY_RUN_ERASURE =
             Endpoint.post(
-                    "/v1/graphs/{graph}/erase/dry-run",
-                    EraseNodeRequest.class,
-                    Graph.ErasurePlan.class);
+                            "/v1/graphs/{graph}/erase/dry-run",
+                            EraseNodeRequest.class,
+                            Graph.ErasurePlan.class)
+                    .readOnly();
 
     record EraseNodeRequest(String graph, Graph.EraseNode body) {}
 

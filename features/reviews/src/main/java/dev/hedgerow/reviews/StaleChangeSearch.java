@@ -160,15 +160,26 @@ final class StaleChangeSearch implements MergePreview.Visitor, AutoCloseable {
 
     private void add(Key position, ChangedRow row, List<ChangedRow> onTarget) {
         // without the values, or a counter on a popular node would void every reading and approval
-        List<Object> basis =
-                onTarget.stream()
-                        .<Object>map(each ->
-                                List.of(
-                                        ChangedRow.id(each.change().key()),
-                                        isRelabelled(each),
-                                        each.differing().stream().sorted().toList()))
-                        .toList();
-        digests.put(position, hash(ChangedRow.id(row.change().key()) + ValueTexts.of(basis)));
+        var basis = new ArrayList<Object>();
+        for (ChangedRow each : onTarget) {
+            // the digests of the preview and the conflicts cover a property that both sides have
+            // changed
+            List<String> others =
+                    each.differing().stream()
+                            .filter(name ->
+                                    !each.change().key().equals(row.change().key())
+                                            || !row.differing().contains(name))
+                            .sorted()
+                            .toList();
+            if (isRelabelled(each) || !others.isEmpty()) {
+                basis.add(List.of(ChangedRow.id(each.change().key()), isRelabelled(each), others));
+            }
+        }
+        digests.put(
+                position,
+                basis.isEmpty()
+                        ? ""
+                        : hash(ChangedRow.id(row.change().key()) + ValueTexts.of(basis)));
         if (digests.size() > COUNTED_MAX) {
             digests.remove(digests.lastKey());
             hasMore = true;
@@ -221,9 +232,8 @@ final class StaleChangeSearch implements MergePreview.Visitor, AutoCloseable {
      * stale, and why.
      */
     String digest(MergePreview preview) {
-        return digests.isEmpty()
-                ? preview.digest()
-                : hash(preview.digest() + String.join("", digests.values()));
+        String marks = String.join("", digests.values());
+        return marks.isEmpty() ? preview.digest() : hash(preview.digest() + marks);
     }
 
     /** Empty if no change can be stale. */

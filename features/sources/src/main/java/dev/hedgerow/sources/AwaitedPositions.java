@@ -79,7 +79,7 @@ final class AwaitedPositions implements Staleness.Positions {
         source.flatMap(each -> context.read(now -> SourceLag.of(now, id, each, context.now())))
                 .ifPresent(lag -> {
                     throw HedgerowException.of(
-                            Failure.BEHIND,
+                            Failure.WRONG_STATE,
                             "The graph must be equal to its source, but %s: see 'hedgerow source show'"
                                     .formatted(lag.reason()));
                 });

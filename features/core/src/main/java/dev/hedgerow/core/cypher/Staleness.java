@@ -74,7 +74,7 @@ public final class Staleness {
         /**
          * Waits until main has all that its source has committed, if it has one.
          *
-         * @throws HedgerowException BEHIND
+         * @throws HedgerowException BEHIND; WRONG_STATE if no log can bring it there
          */
         void catchUp(Graph graph, Duration timeout);
     }

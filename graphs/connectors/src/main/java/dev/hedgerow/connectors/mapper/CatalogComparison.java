@@ -206,7 +206,8 @@ public final class CatalogComparison {
                                             || (unlisted.containsKey(name)
                                                     && table.oldName(each.name()).isPresent()))
                     .isPresent()) {
-                twins.add(unlisted.remove(each.name()).as(Optional.empty(), Optional.empty()));
+                unlisted.remove(each.name());
+                twins.add(each.as(Optional.empty(), Optional.empty()));
             } else {
                 table.oldName(each.name())
                         .ifPresent(old ->

@@ -1630,7 +1630,6 @@ paths:
       description: "Lists what an erasure would remove, and where the same strings would remain."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
-        - {$ref: "#/components/parameters/idempotencyKey"}
       requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/EraseNode"}}}}
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/ErasurePlan"}}}}

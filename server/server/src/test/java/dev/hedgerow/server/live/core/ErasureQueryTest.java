@@ -169,7 +169,7 @@ final class ErasureQueryTest {
                         GRAPH + "/reviews/1/merge",
                         Map.of(
                                 "ifFrom",
-                                review.get("commit"),
+                                review.at("/effect/fromCommit"),
                                 "ifResolutions",
                                 review.at("/effect/resolutions"))));
         assertThat(rows("main", ALL))

@@ -446,9 +446,15 @@ final class MovesTest {
         ok(control.post(SHOP + "/restore", Map.of(), "Idempotency-Key", "once"));
         assertThat(towns(control, "shop")).isEqualTo("again shop");
         assertThat(control.get("/v1/deleted-graphs").body()).contains(replaced);
-        done(
-                control,
-                control.post(SHOP + "/erase", Map.of("type", "Town", "key", List.of("later"))));
+        var again = Map.of("type", "Town", "key", List.of("again"));
+        assertThat(control.ended(control.post(SHOP + "/erase", again).text("id")).toString())
+                .contains("confirmation_required", "graph delete %s --purge".formatted(replaced));
+        done(control, control.delete("/v1/graphs/%s?purge=true".formatted(replaced)));
+        assertThat(
+                        done(control, control.post(SHOP + "/erase", again))
+                                .at("/removed/replaced graphs")
+                                .asInt())
+                .isEqualTo(1);
         assertThat(control.get("/v1/deleted-graphs").body()).doesNotContain(replaced);
         assertThat(
                         done(control, control.post("/v1/fleet/reconcile", Map.of("dryRun", true)))

@@ -41,7 +41,10 @@ final class StaleChangesTest {
 
     @TempDir private Path folder;
     private LiveServer server;
+
+    @SuppressWarnings("NullAway.Init")
     private LiveGraph graph;
+
     private String agent;
 
     @BeforeEach

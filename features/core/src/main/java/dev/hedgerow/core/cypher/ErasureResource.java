@@ -1,4 +1,4 @@
-package dev.hedgerow.core.catalog;
+package dev.hedgerow.core.cypher;
 
 import dev.hedgerow.api.Graph.EraseNode;
 import dev.hedgerow.api.Graph.ErasedRow;
@@ -10,7 +10,6 @@ import dev.hedgerow.api.StorageEndpoints.EraseNodeRequest;
 import dev.hedgerow.core.access.Authorizer;
 import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.access.Privilege;
-import dev.hedgerow.core.cypher.Staleness;
 import dev.hedgerow.core.operation.OperationResource;
 import dev.hedgerow.core.route.Call;
 import dev.hedgerow.core.route.Route;
