@@ -176,7 +176,7 @@ public final class LoadResource {
         WriteResult result =
                 preview
                         ? preview(principal, graph, load)
-                        : loadMigrated(principal, graph, load, inputs.migrations());
+                        : loadMigrated(principal, graph, load, inputs);
         return result.withRead(events.rowsRead()).withWarning(events.warning());
     }
 
@@ -184,25 +184,37 @@ public final class LoadResource {
      * The rows of an export have passed its migrations. So if they become all rows of a branch, it
      * gets the records too, or {@code apply} would run the migrations on them again.
      */
-    private WriteResult loadMigrated(
-            Principal principal, String graph, Load load, List<AppliedMigration> records) {
-        if (records.isEmpty()) {
-            return load(principal, graph, load);
-        }
+    private WriteResult loadMigrated(Principal principal, String graph, Load load, Inputs inputs) {
         Graph open = authorizer.commit(principal, LOAD_ROWS, graph, load.branch());
-        if (!ExportedMigrations.areAdopted(open, load.branch(), records)) {
-            return load(principal, graph, load);
+        var adopted = new ArrayList<AppliedMigration>();
+        WriteOutcome.Committed committed =
+                write(
+                        principal,
+                        open,
+                        load,
+                        (policy, request) -> {
+                            // This can wait for the client, so it is a part of the operation.
+                            List<AppliedMigration> records = inputs.migrations();
+                            if (ExportedMigrations.areAdopted(open, load.branch(), records)) {
+                                var _ =
+                                        authorizer.change(
+                                                principal,
+                                                Privilege.SCHEMA,
+                                                "record a migration",
+                                                graph,
+                                                load.branch());
+                                adopted.addAll(records);
+                            }
+                            return open.load(policy, request).orThrow();
+                        });
+        if (!adopted.isEmpty()) {
+            open.replaceMigrations(
+                    authorizer.guard(principal, open, load.branch()).ofRows(),
+                    load.branch(),
+                    adopted,
+                    principal.actor());
         }
-        var _ =
-                authorizer.change(
-                        principal, Privilege.SCHEMA, "record a migration", graph, load.branch());
-        WriteResult result = load(principal, graph, load);
-        open.replaceMigrations(
-                authorizer.guard(principal, open, load.branch()).ofRows(),
-                load.branch(),
-                records,
-                principal.actor());
-        return result;
+        return warmed(open, load, committed);
     }
 
     private List<RowSource> zoned(
@@ -243,6 +255,10 @@ public final class LoadResource {
                         load,
                         (policy, request) ->
                                 open.load(policy.computing(computed), request).orThrow());
+        return warmed(open, load, committed);
+    }
+
+    private WriteResult warmed(Graph open, Load load, WriteOutcome.Committed committed) {
         Optional<String> warning =
                 engine.queries()
                         .warmAfterLoad(
