@@ -5,7 +5,7 @@ import java.time.Duration;
 
 /**
  * The heap as its garbage collector sees it, where {@link HeapBudget} has estimates. One thread
- * uses it.
+ * waits for collections, and any can ask.
  */
 public interface Heap {
     static Heap system() {
@@ -14,6 +14,9 @@ public interface Heap {
 
     /** Waits for the end of the next collection, or for so long. */
     void awaitCollection(Duration max);
+
+    /** Whether a collection has ended since the last {@link #awaitCollection} began. */
+    boolean hasCollected();
 
     /**
      * Whether objects take more than this share of the space for long-lived ones. Garbage counts

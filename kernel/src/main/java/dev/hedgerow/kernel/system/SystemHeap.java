@@ -4,29 +4,34 @@ import dev.hedgerow.kernel.Heap;
 import dev.hedgerow.kernel.HeapBudget;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryType;
-import java.lang.ref.Reference;
 import java.lang.ref.ReferenceQueue;
 import java.lang.ref.WeakReference;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The heap of this JVM. A weak reference to a new object signals the next collection, which costs
  * less than the notifications of JMX, both at the start and for each collection.
  */
 public final class SystemHeap implements Heap {
-    private long capacity;
+    private volatile long capacity;
+    private volatile @Nullable WeakReference<Object> canary;
 
     @Override
     public void awaitCollection(Duration max) {
         var cleared = new ReferenceQueue<Object>();
-        var canary = new WeakReference<>(new Object(), cleared);
+        canary = new WeakReference<>(new Object(), cleared);
         try {
             var _ = cleared.remove(max.toMillis());
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-        } finally {
-            Reference.reachabilityFence(canary);
         }
+    }
+
+    @Override
+    public boolean hasCollected() {
+        WeakReference<Object> last = canary;
+        return last != null && last.refersTo(null);
     }
 
     @Override

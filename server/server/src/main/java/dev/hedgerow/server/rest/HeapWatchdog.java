@@ -135,12 +135,14 @@ public final class HeapWatchdog implements AutoCloseable {
 
     /**
      * A point at which a request can end. It waits for a pending verdict, because a few wide rows
-     * would fill the rest of the heap meanwhile.
+     * would fill the rest of the heap meanwhile. On a busy machine, the watchdog's thread can be
+     * late, so the wait begins with the collection.
      *
      * @throws HedgerowException OVERLOADED if the request is cancelled
      */
     void checkpoint(RunningRequest request) {
-        while (isDeciding) {
+        while (isDeciding || (heap.hasCollected() && !isClosed && heap.exceeds(FULL_PERCENT))) {
+            request.checkNotShed();
             clock.sleep(POLL);
         }
         request.checkNotShed();

@@ -3,6 +3,7 @@ package dev.hedgerow.server.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hedgerow.core.route.RunningRequest;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Heap;
@@ -19,6 +20,7 @@ class HeapWatchdogTest {
     private final List<String> running = new ArrayList<>();
     private int garbagePercent;
     private int cachedPercent;
+    private Duration noticedAt = Duration.ZERO;
     private Runnable whileCollecting = () -> {};
 
     private final Heap heap =
@@ -26,6 +28,11 @@ class HeapWatchdogTest {
                 @Override
                 public void awaitCollection(Duration max) {
                     throw new AssertionError("the test calls each check");
+                }
+
+                @Override
+                public boolean hasCollected() {
+                    return clock.nanos() < noticedAt.toNanos();
                 }
 
                 @Override
@@ -105,5 +112,17 @@ class HeapWatchdogTest {
         check("a");
         assertThat(running).isEmpty();
         watchdog.admit();
+    }
+
+    @Test
+    void requestWaitsForAWatchdogThatIsLateOnlyIfTheHeapIsFull() {
+        noticedAt = Duration.ofSeconds(2);
+        watchdog.checkpoint(RunningRequest.current());
+        assertThat(clock.nanos()).isZero();
+
+        cachedPercent = 95;
+        watchdog.checkpoint(RunningRequest.current());
+
+        assertThat(clock.nanos()).isEqualTo(noticedAt.toNanos());
     }
 }

@@ -576,17 +576,7 @@ final class FeatureModelTest {
                         null,
                         Map.of("X-Materialization-Lock-Token", lock)));
         var node = Map.of("type", isOpen ? "Node" : "P", "key", List.of(words.getFirst()));
-        JsonNode ended = server.ended(ok(post("/erase", node)).text("id"));
-        // it names each graph that a restore has replaced
-        while (ended.at("/failure/code").asString("").equals("confirmation_required")) {
-            String replaced =
-                    ended.at("/failure/detail")
-                            .asString()
-                            .replaceAll(".*graph delete (\\w+) --purge.*", "$1");
-            done(server, server.delete("/v1/graphs/%s?purge=true".formatted(replaced)));
-            ended = server.ended(ok(post("/erase", node)).text("id"));
-        }
-        assertThat(ended.get("state").asString()).as("%s", ended).isEqualTo("succeeded");
+        Erasures.purgingPredecessors(server, () -> ok(post("/erase", node)).text("id"));
         main.remove(k);
         released.remove(k);
         tags.values().forEach(people -> people.remove(k));
