@@ -39,6 +39,21 @@ def test_erasure_by_query_is_planned_first(shop: hedgerow.Graph) -> None:
     assert shop.query(COUNT, at=commit).scalar() == 0
 
 
+def test_hidden_property_is_listed_with_those_who_lose_it(db: hedgerow.Client) -> None:
+    people = db.create_graph("hidden-people")
+    people.query("CREATE (:Person {email: 'ada@example.org'})")
+    agent = db.create_token("masked-agent", "read", graphs=["hidden-people"])
+    assert db.create_token("trusted", "read", graphs=["hidden-people"], unmask=True).unmask
+
+    losing = people.hide("email", dry_run=True).losing
+    assert losing is not None
+    assert f"masked-agent ({agent.id})" in losing.tokens
+    assert not any(each.startswith("trusted") for each in losing.tokens)
+    assert people.hidden().properties == ()
+    assert people.hide("email").properties == ("*.email",)
+    assert people.unhide("email").marks == ()
+
+
 def test_deleted_graph_comes_back_until_it_is_purged(
     db: hedgerow.Client, shop: hedgerow.Graph
 ) -> None:

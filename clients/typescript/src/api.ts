@@ -51,6 +51,16 @@ export interface AddSource {
     confirm?: boolean;
 }
 
+/** Those who read a graph without the right `unmask`. */
+export interface AffectedReaders {
+    /** Each as its name and id */
+    tokens: string[];
+    /** Those whom the policy gives access by name or by a group of their last sign-in */
+    users: string[];
+    /** The readers of the graph's feed on this server in the last hour, each as its token and address. They stop. */
+    replicas: string[];
+}
+
 /** The record that a branch has had a migration, so that `apply` skips its file. */
 export interface AppliedMigration {
     number: number;
@@ -378,6 +388,14 @@ export interface ChangeGroupPage {
     /** Why no row or group can be left out or commented on */
     selectionRefusal?: string;
     next?: string;
+}
+
+/** A request to change which properties are hidden. Each is `Type.property`, or `property` for all types. In an open graph, a mark always holds for all labels and types. */
+export interface ChangeHiddenProperties {
+    hide?: string[];
+    unhide?: string[];
+    /** Only report what would change */
+    dryRun?: boolean;
 }
 
 /** A request to change the leader. */
@@ -858,6 +876,8 @@ export interface CreateToken {
     memory?: string;
     /** Binds a token for a `memory` to this scope, such as the id of an end user. It then reads that scope and global data, and changes only that scope, on its own standing branch. */
     scope?: string;
+    /** Whether it reads hidden properties, as administrators do. A user's token also needs the user to have that right. */
+    unmask?: boolean;
 }
 
 /** A request to create a user. */
@@ -1130,6 +1150,8 @@ export interface Feed {
     captions: Record<string, string>;
     /** The names of the branch's datasets now. Their baselines are not in the feed. */
     datasets: string[];
+    /** The marks of the graph's hidden properties now. The feed has their values. */
+    hidden: string[];
 }
 
 /** Import options for a file. */
@@ -1364,6 +1386,19 @@ export interface HealthCheck {
     ok: boolean;
     /** The problem; empty when there is none */
     detail: string;
+}
+
+/** The properties of a graph that only callers with the right `unmask` can read. Their names are not secret. */
+export interface HiddenProperties {
+    graph: string;
+    /** Those of `main`, with their present names, and with all that is computed from them. `*.name` stands for all nodes and relationships. */
+    properties: string[];
+    /** As they were set, or came with a copy. They cover all branches and commits. */
+    marks: string[];
+    /** Who could read the graph's properties before the request, and cannot read these. Present if an administrator of the tenant hides something. */
+    losing?: AffectedReaders;
+    /** About marks that match nothing yet */
+    warnings?: string[];
 }
 
 /** A possible answer. To give it, add its `answers` and `dataset` to the request for the proposal. */
@@ -2896,6 +2931,8 @@ export interface ReviewEffect {
     foreignCommits?: string;
     /** The changes whose nodes `into` has changed since they were written; absent if there are none */
     stale?: StaleChanges;
+    /** Present if the caller may not read the graph's hidden properties. The counts are then those of the branch itself, and conflicts, violations, stale changes, digests and changes of the schema are left out. */
+    masked?: boolean;
 }
 
 /** One change of a memory, with its whole texts. */
@@ -3275,6 +3312,8 @@ export interface Self {
     memoryOnly?: boolean;
     /** The memory scope to which the token is bound */
     scope?: string;
+    /** Whether the token was given the right to read hidden properties */
+    unmask?: boolean;
     /** Who has signed in, or owns the token */
     user?: string;
     /** The grants of that user */
@@ -3670,6 +3709,8 @@ export interface Token {
     memoryOnly?: boolean;
     /** The scope of that memory to which it is bound */
     scope?: string;
+    /** Whether it was given the right to read hidden properties */
+    unmask?: boolean;
     issuer: string;
     createdAt: string;
     expiresAt?: string;

@@ -23,6 +23,7 @@ from .imports import ImportOptions
 from .local import LocalClient, open
 from .memory import Memory
 from .models import (
+    AffectedReaders,
     Approvals,
     ArchivedBackup,
     ArchiveStatus,
@@ -44,6 +45,7 @@ from .models import (
     GraphInfo,
     GraphPlan,
     GraphStorage,
+    HiddenProperties,
     Import,
     ImportAnswer,
     ImportedGraph,
@@ -83,6 +85,7 @@ from .values import Duration, Node, Path, Point, Relationship
 __all__ = [
     "Access",
     "AccessError",
+    "AffectedReaders",
     "AnswerRequiredError",
     "Approvals",
     "ArchiveStatus",
@@ -117,6 +120,7 @@ __all__ = [
     "GraphRules",
     "GraphStorage",
     "HedgerowError",
+    "HiddenProperties",
     "Hit",
     "Import",
     "ImportAnswer",

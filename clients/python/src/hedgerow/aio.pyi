@@ -35,6 +35,7 @@ from .models import Failure
 from .models import GraphInfo
 from .models import GraphPlan
 from .models import GraphStorage
+from .models import HiddenProperties
 from .models import Import
 from .models import MemoryProposal
 from .models import MemoryWrite
@@ -205,7 +206,7 @@ class Client:
         """Users, their policy, and the audit log."""
     async def tokens(self) -> builtins.list[Token]:
         """The access tokens of the tenant, oldest first, without their secrets."""
-    async def create_token(self, name: str, right: Literal['read', 'write', 'administer'], *, graphs: Sequence[str] | None=None, branches: str | None=None, queries: Sequence[str] | None=None, memory: str | None=None, scope: str | None=None, valid: timedelta | None=None, ownerless: bool | None=None, idempotency_key: str | None=None) -> Token:
+    async def create_token(self, name: str, right: Literal['read', 'write', 'administer'], *, graphs: Sequence[str] | None=None, branches: str | None=None, queries: Sequence[str] | None=None, memory: str | None=None, scope: str | None=None, valid: timedelta | None=None, ownerless: bool | None=None, unmask: bool | None=None, idempotency_key: str | None=None) -> Token:
         """Creates an access token. Only this result has its ``secret``.
 
         Args:
@@ -219,6 +220,7 @@ class Client:
             scope: Binds it to this scope of its ``memory``, such as the id of an end user.
             valid: How long it is valid. Default: until it is revoked. Required for users.
             ownerless: After a login, creates one that does not depend on the user.
+            unmask: Lets it read hidden properties.
             idempotency_key: The idempotency key."""
     async def revoke_token(self, token: Token | str, *, force: bool=False, idempotency_key: str | None=None) -> None:
         """Revokes a token, given it or its id. The next request with it is rejected.
@@ -402,6 +404,14 @@ class Graph:
         Messages and reviews that contain one of the ``texts`` are erased too."""
     async def plan_erasure(self, cypher: str, parameters: Mapping[str, Any] | None=None, *, texts: Sequence[str]=()) -> ErasurePlan:
         """Lists what :meth:`erase_query` would remove, and where the same strings would remain."""
+    async def hidden(self) -> HiddenProperties:
+        """Lists the properties that only callers with the right ``unmask`` can read."""
+    async def hide(self, *properties: str, dry_run: bool=False) -> HiddenProperties:
+        """Hides properties, as in ``hide("Customer.email", "salary")``, in all history.
+
+        The result lists who loses access. Requires the right to administer."""
+    async def unhide(self, *properties: str) -> HiddenProperties:
+        """Lets all readers see hidden properties again. Requires the right to administer."""
     async def delete(self, *, purge: bool=False, idempotency_key: str | None=None) -> Operation:
         """Deletes the graph, for seven days reversibly. ``purge`` erases it from all files."""
     async def query(self, cypher: str, parameters: Mapping[str, Any] | None=None, *, at: View='main', timeout: float | None=None, max_rows: int | None=None, merged_with: str | None=None, min_commit: str | None=None, min_source_position: str | None=None, message: str | None=None, idempotency_key: str | None=None, wait_for_vectors: bool=False) -> Result:

@@ -363,6 +363,7 @@ class Client:
         scope: str | None = None,
         valid: timedelta | None = None,
         ownerless: bool | None = None,
+        unmask: bool | None = None,
         idempotency_key: str | None = None,
     ) -> Token:
         """Creates an access token. Only this result has its ``secret``.
@@ -378,6 +379,7 @@ class Client:
             scope: Binds it to this scope of its ``memory``, such as the id of an end user.
             valid: How long it is valid. Default: until it is revoked. Required for users.
             ownerless: After a login, creates one that does not depend on the user.
+            unmask: Lets it read hidden properties.
             idempotency_key: The idempotency key.
         """
         given = {
@@ -390,6 +392,7 @@ class Client:
             "scope": scope,
             "validSeconds": None if valid is None else round(milliseconds(valid) / 1000),
             "ownerless": ownerless,
+            "unmask": unmask,
         }
         body = {field: value for field, value in given.items() if value is not None}
         call = Call("POST", path("tokens"), body=body, key=idempotency_key or new_key())

@@ -25,6 +25,7 @@ from .models import (
     Commit,
     ErasurePlan,
     GraphInfo,
+    HiddenProperties,
     RestoreReport,
     Schema,
     SchemaPlan,
@@ -353,6 +354,23 @@ class Graph(QueryMethods, HistoryMethods, MergeMethods):
         body = _erasure(cypher, parameters, texts)
         call = Call("POST", self._path("erase", "dry-run"), body=body)
         return build(ErasurePlan, self._transport.json(call))
+
+    def hidden(self) -> HiddenProperties:
+        """Lists the properties that only callers with the right ``unmask`` can read."""
+        return build(HiddenProperties, self._transport.json(Call("GET", self._path("hidden"))))
+
+    def hide(self, *properties: str, dry_run: bool = False) -> HiddenProperties:
+        """Hides properties, as in ``hide("Customer.email", "salary")``, in all history.
+
+        The result lists who loses access. Requires the right to administer.
+        """
+        call = Call("POST", self._path("hidden"), body={"hide": properties, "dryRun": dry_run})
+        return build(HiddenProperties, self._transport.json(call))
+
+    def unhide(self, *properties: str) -> HiddenProperties:
+        """Lets all readers see hidden properties again. Requires the right to administer."""
+        call = Call("POST", self._path("hidden"), body={"unhide": properties})
+        return build(HiddenProperties, self._transport.json(call))
 
     def delete(self, *, purge: bool = False, idempotency_key: str | None = None) -> Operation:
         """Deletes the graph, for seven days reversibly. ``purge`` erases it from all files."""

@@ -87,6 +87,37 @@ class ErasurePlan:
 
 
 @dataclass(frozen=True, slots=True)
+class AffectedReaders:
+    """Those who read a graph without the right ``unmask``."""
+
+    #: Each as its name and id
+    tokens: tuple[str, ...]
+    #: Those whom the policy gives access by name or by a group of their last sign-in
+    users: tuple[str, ...]
+    #: The readers of the graph's feed on this server in the last hour, each as its token and
+    #: address. They stop.
+    replicas: tuple[str, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class HiddenProperties:
+    """The properties of a graph that only callers with the right ``unmask`` can read. Their names
+    are not secret.
+    """
+
+    #: Those of ``main``, with their present names, and with all that is computed from them.
+    #: ``*.name`` stands for all nodes and relationships.
+    properties: tuple[str, ...]
+    #: As they were set, or came with a copy. They cover all branches and commits.
+    marks: tuple[str, ...]
+    #: Who could read the graph's properties before the request, and cannot read these. Present if
+    #: an administrator of the tenant hides something.
+    losing: AffectedReaders | None = None
+    #: About marks that match nothing yet
+    warnings: tuple[str, ...] = ()
+
+
+@dataclass(frozen=True, slots=True)
 class ValueCount:
     """A value and its frequency in a column."""
 
@@ -442,6 +473,10 @@ class ReviewEffect:
     failed_checks: tuple[str, ...]
     #: Why some of ``failed_checks`` could not run, by name
     checks_not_run: dict[str, str]
+    #: Present if the caller may not read the graph's hidden properties. The counts are then those
+    #: of the branch itself, and conflicts, violations, stale changes, digests and changes of the
+    #: schema are left out.
+    masked: bool = False
     #: Why the protection of ``into`` does not let the caller merge
     objection: str | None = None
     #: The number of nodes and relationships that were deleted and created again with the same
@@ -748,6 +783,8 @@ class Token:
     #: The scope of that memory to which it is bound
     scope: str | None = None
     expires_at: datetime | None = None
+    #: Whether it was given the right to read hidden properties
+    unmask: bool = False
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,6 +1,6 @@
 /** Small parts that all views use. */
 import { type ButtonHTMLAttributes, type MouseEvent, type ReactNode, useEffect, useState } from "react";
-import { Check, CircleAlert, Copy } from "lucide-react";
+import { Check, CircleAlert, Copy, EyeOff } from "lucide-react";
 import { HedgerowError, NoAnswer } from "hedgerow-client/http";
 import { ago, moment } from "./format";
 import { type Place, address, go } from "./place";
@@ -120,9 +120,11 @@ type FailureOptions = { error: Error; place?: ReactNode; retry?: () => void; chi
 export function Failure({ error, retry, place, children }: FailureOptions) {
     const violations = error instanceof HedgerowError ? error.violations : [];
     const details = violations.filter((each) => !error.message.includes(each.problem));
+    // a part that would show hidden properties is withheld, and nothing has gone wrong
+    const isMasked = error instanceof HedgerowError && error.context.masked === true;
     return (
-        <div className="failure" role="alert">
-            <CircleAlert />
+        <div className={isMasked ? "failure withheld" : "failure"} role="alert">
+            {isMasked ? <EyeOff /> : <CircleAlert />}
             <div>
                 <p>
                     {place}
@@ -139,7 +141,7 @@ export function Failure({ error, retry, place, children }: FailureOptions) {
                     </ul>
                 )}
                 {children}
-                {retry && !(error instanceof NoAnswer) && (
+                {retry && !isMasked && !(error instanceof NoAnswer) && (
                     <Button small onClick={retry}>
                         Try again
                     </Button>

@@ -118,12 +118,13 @@ export interface Comparisons {
 }
 
 /** Runs the checks and watched queries on the result of the merge. Each is shown when it is known. */
-export function useComparisons(graph: string, { id, into }: Review, version: string): Comparisons {
+export function useComparisons(graph: string, { id, into, effect }: Review, version: string): Comparisons {
     // without a query, the merge need not be computed in memory
     const saved = useStoredQueries(graph, into === "main");
     const isNeeded =
-        into !== "main" ||
-        (saved.data?.queries.some(({ kind }) => kind === "check" || kind === "watched") ?? saved.isError);
+        !effect?.masked &&
+        (into !== "main" ||
+            (saved.data?.queries.some(({ kind }) => kind === "check" || kind === "watched") ?? saved.isError));
     const [state, setState] = useState<Comparisons>({ done: [], running: true });
     const shown = useRef(state);
     shown.current = state;

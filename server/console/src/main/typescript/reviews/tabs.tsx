@@ -17,7 +17,7 @@ export function ReviewTabs({
     /** Whether checks or watched queries run on the merge. */
     isCompared: boolean;
 }) {
-    const { failedChecks, openConflicts, schema } = effect;
+    const { failedChecks, masked, openConflicts, schema } = effect;
     const tabs = [
         {
             id: "effect",
@@ -27,7 +27,7 @@ export function ReviewTabs({
                 failedChecks.length > 0 ? (
                     <Chip tone="bad">{count(failedChecks.length)} failing</Chip>
                 ) : (
-                    !isCompared && "no checks"
+                    !isCompared && (masked ? "none failing" : "no checks")
                 ),
         },
         { id: "schema", title: "Schema", exists: schema.length > 0, note: schema.length || "same" },
@@ -39,7 +39,7 @@ export function ReviewTabs({
         },
         { id: "changes", title: "Changes", exists: true, note: count(changes) },
         { id: "conversation", title: "Conversation", exists: true, note: count(comments) },
-    ];
+    ].filter(({ id }) => !masked || (id !== "schema" && id !== "conflicts"));
     return (
         <div className="review-tabs" role="navigation" aria-label="Parts of the review">
             {tabs.map(({ id, title, exists, note }) => (

@@ -323,7 +323,7 @@ function OpenReview({
 
                             from={review.from}
                             schema={schema}
-                            mayWrite={!review.refusals?.resubmit && !review.standing && !since}
+                            mayWrite={!review.refusals?.resubmit && !review.standing && !since && !effect.masked}
                             onCommitted={() => void commit()}
                             counts={pages[0]!.summary}
                             implied={impliedBy(groups)}
@@ -331,7 +331,7 @@ function OpenReview({
                             {...(groups.some((group) => group.recreated) && { empty: "The merge changes no values." })}
                             {...(since
                                 ? { empty: "No row differs from that version." }
-                                : { drawing: { review: review.id, version, into: review.into } })}
+                                : !effect.masked && { drawing: { review: review.id, version, into: review.into } })}
                             list={(options) => (
                                 <Groups
                                     groups={groups}

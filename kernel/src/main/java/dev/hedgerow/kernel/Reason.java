@@ -38,6 +38,9 @@ public enum Reason {
     EXISTING_ROWS("rows"),
     /** FORBIDDEN: the caller who lacks the right. */
     ACTOR("actor"),
+    /** FORBIDDEN: the graph has hidden properties, which the caller may not read. */
+    MASKED("masked"),
+
     /** FORBIDDEN: the branch is protected, so the same write may succeed on another one. */
     PROTECTED("protected"),
     /** UNAUTHENTICATED: the kind of the rejected credential, {@code password} or {@code jwt}. */

@@ -32,6 +32,7 @@ import dev.hedgerow.cli.command.DoctorCommands;
 import dev.hedgerow.cli.command.EraseCommand;
 import dev.hedgerow.cli.command.GraphCommands;
 import dev.hedgerow.cli.command.HelpCommands;
+import dev.hedgerow.cli.command.HideCommands;
 import dev.hedgerow.cli.command.HistoryCommands;
 import dev.hedgerow.cli.command.KeyCommands;
 import dev.hedgerow.cli.command.MergeCommands;
@@ -139,6 +140,7 @@ final class CommandTree {
             case "fleet" -> new FleetCommands(session);
             case "graph" -> new GraphCommands(session);
             case "help" -> new HelpCommands(session, root);
+            case "hide", "unhide" -> new HideCommands(session);
             case "erase" -> new EraseCommand(session);
             case "blame", "cherry-pick", "history", "revert" -> new HistoryCommands(session);
             case "import" -> new ImportCommand(session);

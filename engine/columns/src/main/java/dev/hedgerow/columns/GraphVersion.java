@@ -2,6 +2,8 @@ package dev.hedgerow.columns;
 
 import dev.hedgerow.columns.chunk.ChunkFile;
 import dev.hedgerow.columns.chunk.Footprint;
+import dev.hedgerow.columns.mask.Mask;
+import dev.hedgerow.columns.mask.MaskedGraph;
 import dev.hedgerow.columns.open.OpenGraph;
 import dev.hedgerow.columns.read.TablesGraph;
 import dev.hedgerow.columns.table.OpenValueMapper;
@@ -10,15 +12,19 @@ import dev.hedgerow.columns.vector.VectorFill;
 import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.EdgeType;
+import dev.hedgerow.schema.HiddenProperties;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.Schema.EmbeddedProperty;
 import dev.hedgerow.search.SearchIndexes;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -43,6 +49,11 @@ public final class GraphVersion {
      * in.
      */
     private final @Nullable VectorFill fill;
+
+    /** Null unless this is the view of a caller who may not read hidden properties. */
+    private final @Nullable Mask mask;
+
+    private final GraphVersion whole;
 
     /**
      * The rows of a type that have a text, and no vector for it yet.
@@ -104,6 +115,58 @@ public final class GraphVersion {
         this.tables = tables;
         this.data = Layouts.readable(tables, indexes);
         this.size = size;
+        this.mask = null;
+        this.whole = this;
+    }
+
+    private GraphVersion(GraphVersion whole, Mask mask) {
+        this.fill = whole.fill;
+        this.file = whole.file;
+        this.indexes = whole.indexes;
+        this.lineage = whole.lineage;
+        this.tables = whole.tables;
+        this.size = whole.size;
+        this.mask = mask;
+        this.whole = whole;
+        this.data = masked(whole.data, mask, Set.of());
+    }
+
+    /**
+     * The same version, in whose schema and data the hidden properties do not exist.
+     *
+     * @throws dev.hedgerow.kernel.HedgerowException those of {@link Mask#of}
+     */
+    public GraphVersion masked(HiddenProperties hidden) {
+        return hidden.isEmpty() ? whole : new GraphVersion(whole, Mask.of(hidden, whole.schema()));
+    }
+
+    private static GraphData masked(GraphData data, Mask mask, Set<String> deleted) {
+        return new MaskedGraph(data, mask, SchemaRules.of(mask.schema()), deleted);
+    }
+
+    /**
+     * Shows the data of a {@link WritableVersion} as this version shows its own.
+     *
+     * @param deleted collects the types with hidden properties of which the transaction deletes
+     *     rows
+     */
+    public GraphData masked(GraphData writable, Set<String> deleted) {
+        return mask == null ? writable : masked(writable, mask, deleted);
+    }
+
+    /** See {@link Mask#masked(HedgerowException)}. */
+    public HedgerowException masked(HedgerowException failure) {
+        return mask == null ? failure : mask.masked(failure);
+    }
+
+    /** What this version lacks. */
+    public HiddenProperties hidden() {
+        return mask == null ? HiddenProperties.NONE : mask.properties();
+    }
+
+    /** The version with all properties, which caches hold. */
+    GraphVersion whole() {
+        return whole;
     }
 
     /**
@@ -145,7 +208,7 @@ public final class GraphVersion {
     }
 
     public Schema schema() {
-        return tables.schema();
+        return mask == null ? tables.schema() : mask.schema();
     }
 
     /** The graph for queries. */
@@ -155,7 +218,9 @@ public final class GraphVersion {
 
     /** The values of a node's key as queries see them, or its generated id. */
     public List<Object> nodeKey(long node) {
-        return data instanceof TablesGraph typed ? typed.key(node) : List.of(data.nodeId(node));
+        return whole.data instanceof TablesGraph typed
+                ? typed.key(node)
+                : List.of(data.nodeId(node));
     }
 
     /** A node of an open graph as its row. */
@@ -163,7 +228,7 @@ public final class GraphVersion {
         return new OpenRow(
                 UUID.fromString(data.nodeId(node)),
                 List.copyOf(data.labels(node)),
-                ((OpenGraph) data).identity(node),
+                mask == null ? ((OpenGraph) data).identity(node) : List.of(),
                 OpenValueMapper.typed(data.nodeProperties(node)));
     }
 
@@ -175,6 +240,13 @@ public final class GraphVersion {
     /** The type of a relationship, with its pair of ends. */
     public EdgeType edgeType(long relationship) {
         return schema().edges().get(TablesGraph.typeOrdinal(relationship));
+    }
+
+    /** The names of the properties that its nodes and relationships can have. */
+    public Set<String> propertyNames() {
+        var names = new HashSet<>(data.vocabulary().nodeProperties());
+        names.addAll(data.vocabulary().relationshipProperties());
+        return names;
     }
 
     /** Nodes and relationships. */

@@ -641,14 +641,14 @@ public final class GraphVersions {
     public Runnable hold(GraphId graph, GraphVersion version, Holder holder) {
         lock.lock();
         try {
-            cache.hold(graph, version, holder);
+            cache.hold(graph, version.whole(), holder);
         } finally {
             lock.unlock();
         }
         return () -> {
             lock.lock();
             try {
-                cache.release(version, holder);
+                cache.release(version.whole(), holder);
             } finally {
                 lock.unlock();
             }

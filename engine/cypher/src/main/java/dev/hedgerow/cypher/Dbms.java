@@ -18,8 +18,22 @@ public interface Dbms {
     /** For a query that is not its caller's own text, such as a stored query or a check. */
     Dbms NONE = new Dbms() {};
 
+    /** The same on behalf of a caller who may not read hidden properties. */
+    Dbms MASKED =
+            new Dbms() {
+                @Override
+                public boolean isMasked() {
+                    return true;
+                }
+            };
+
     /** Refuses a caller who may not use a procedure that calls any of the other methods. */
     default void checkCall(String procedure) {}
+
+    /** Whether the caller reads the graph without its hidden properties. */
+    default boolean isMasked() {
+        return false;
+    }
 
     /** Empty for the node itself. */
     default String user() {

@@ -55,6 +55,12 @@ public interface GraphData extends EntityReader {
         return Optional.empty();
     }
 
+    /**
+     * Fails if an entity can have values that this view lacks. A procedure calls it before it
+     * replaces the entity with a copy.
+     */
+    default void requireWhole(boolean isNode, long entity) {}
+
     /** Some nodes. */
     interface NodeSet extends EntitySet {
         /** Whether these properties include a key: it is never null, and no two nodes share it. */

@@ -14,6 +14,7 @@ import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.schema.HiddenProperties;
 import dev.hedgerow.schema.Schemas;
 import java.util.List;
 import java.util.Map;
@@ -158,7 +159,8 @@ public final class Session {
                             graph,
                             at,
                             search.request(program.timeout()),
-                            program.account());
+                            program.account(),
+                            () -> HiddenProperties.NONE);
             return new SearchResult(
                     found.hits().stream().map(Session::hit).toList(),
                     found.missingVectors(),

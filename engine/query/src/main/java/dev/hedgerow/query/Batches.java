@@ -46,7 +46,8 @@ final class Batches implements PreparedQuery.Transactions {
                 executor.admitted(
                         call,
                         each -> {
-                            GraphVersion head = executor.version(each, call.at());
+                            GraphVersion head =
+                                    executor.visible(each, executor.version(each, call.at()));
                             return new QueryExecutor.Plan(head, executor.prepare(each, head));
                         });
     }
@@ -131,7 +132,9 @@ final class Batches implements PreparedQuery.Transactions {
                 executor.admitted(
                         part(parameters, unlimited()),
                         admitted -> {
-                            GraphVersion head = executor.version(admitted, call.at());
+                            GraphVersion head =
+                                    executor.visible(
+                                            admitted, executor.version(admitted, call.at()));
                             requireSchema(head);
                             var isWanted = new AtomicBoolean(true);
                             var rows =

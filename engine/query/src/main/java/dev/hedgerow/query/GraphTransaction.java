@@ -362,14 +362,18 @@ public final class GraphTransaction implements AutoCloseable {
                     new WriteTurns.WaitLimit(
                             executor.environment().clock().deadline(timeout),
                             options.cancellation()::isRequested);
-            committed =
-                    own.commit(
-                                    () ->
-                                            new Workspace.Signature(
-                                                    access.allow(own.branch()), "", true),
-                                    limit)
-                            .map(WriteOutcome.Committed::commit)
-                            .or(() -> committed);
+            try {
+                committed =
+                        own.commit(
+                                        () ->
+                                                new Workspace.Signature(
+                                                        access.allow(own.branch()), "", true),
+                                        limit)
+                                .map(WriteOutcome.Committed::commit)
+                                .or(() -> committed);
+            } catch (HedgerowException e) {
+                throw own.shown(e);
+            }
         }
     }
 

@@ -1,6 +1,6 @@
 package dev.hedgerow.query;
 
-import dev.hedgerow.graph.Graph.CatalogEntry;
+import dev.hedgerow.graph.CatalogEntry;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Environment;

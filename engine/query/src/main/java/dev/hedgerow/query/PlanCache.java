@@ -54,12 +54,14 @@ final class PlanCache {
 
     /**
      * @param graph empty for a shared plan
+     * @param hidden keeps a plan from the samples of hidden values from those who may not read them
      */
     private record Key(
             Text text,
             Optional<GraphId> graph,
             String schema,
             long statistics,
+            Set<String> hidden,
             Set<String> blanks) {
         long bytes() {
             return text.bytes() + blanks.stream().mapToLong(Cypher::planBytes).sum();
@@ -115,6 +117,7 @@ final class PlanCache {
                                 : Optional.empty(),
                         version.schema().fingerprint(),
                         version.data().statisticsClass(),
+                        version.hidden().marks(),
                         blanks);
         Entry known = plans.getIfPresent(key);
         if (known != null) {

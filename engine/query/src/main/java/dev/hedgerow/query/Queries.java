@@ -8,12 +8,14 @@ import dev.hedgerow.columns.VersionStatistics;
 import dev.hedgerow.cypher.Cancellation;
 import dev.hedgerow.cypher.CsvSource;
 import dev.hedgerow.cypher.Cypher;
+import dev.hedgerow.cypher.Dbms;
 import dev.hedgerow.cypher.PreparedQuery;
 import dev.hedgerow.embeddings.Model;
 import dev.hedgerow.embeddings.Models;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.CommitPolicy;
 import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.GraphMarks;
 import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.LoadRequest;
@@ -175,7 +177,14 @@ public final class Queries {
         var cypher = new Cypher(environment, settings.csv(), this::embed);
         this.executor =
                 new QueryExecutor(
-                        versions, releases, running, slow, scheduler, cypher, environment);
+                        versions,
+                        new GraphMarks(graphs),
+                        releases,
+                        running,
+                        slow,
+                        scheduler,
+                        cypher,
+                        environment);
         store.versions()
                 .onPurge(ranges ->
                         ranges.stream()
@@ -358,8 +367,8 @@ public final class Queries {
     }
 
     /** Finds problems in the text of a query, without running it. */
-    public QueryCheck check(Graph graph, ViewAddress at, String cypher, String owner) {
-        return executor.check(graph, at, cypher, owner);
+    public QueryCheck check(Graph graph, ViewAddress at, String cypher, String owner, Dbms caller) {
+        return executor.check(graph, at, cypher, owner, caller);
     }
 
     /**
@@ -682,6 +691,7 @@ public final class Queries {
     /** Removes the releases, versions and files of a permanently deleted graph. */
     public void drop(GraphId graph) {
         releases.drop(graph);
+        slow.forget(graph);
         versions.drop(graph);
     }
 

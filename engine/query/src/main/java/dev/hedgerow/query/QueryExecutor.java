@@ -5,12 +5,14 @@ import dev.hedgerow.columns.GraphVersions;
 import dev.hedgerow.columns.MergedVersion;
 import dev.hedgerow.cypher.Cancellation;
 import dev.hedgerow.cypher.Cypher;
+import dev.hedgerow.cypher.Dbms;
 import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.cypher.Notification;
 import dev.hedgerow.cypher.PreparedQuery;
 import dev.hedgerow.cypher.QueryLimits;
 import dev.hedgerow.cypher.RowSink;
 import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.GraphMarks;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.Clock;
@@ -19,6 +21,7 @@ import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Reason;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.query.GraphTransaction.Behavior;
 import dev.hedgerow.query.admission.ResultRows;
@@ -46,6 +49,7 @@ final class QueryExecutor {
     private static final Duration CHECK_MAX = Duration.ofSeconds(10);
 
     private final GraphVersions versions;
+    private final GraphMarks marks;
     private final Releases releases;
     private final RunningQueries running;
     private final Cypher cypher;
@@ -58,6 +62,7 @@ final class QueryExecutor {
 
     QueryExecutor(
             GraphVersions versions,
+            GraphMarks marks,
             Releases releases,
             RunningQueries running,
             SlowQueryLog log,
@@ -65,6 +70,7 @@ final class QueryExecutor {
             Cypher cypher,
             Environment environment) {
         this.versions = versions;
+        this.marks = marks;
         this.releases = releases;
         this.running = running;
         this.cypher = cypher;
@@ -80,6 +86,16 @@ final class QueryExecutor {
 
     /** A query with the version for which it was planned. */
     record Plan(GraphVersion version, PreparedQuery query) {}
+
+    /**
+     * A version as a statement may see it. Whatever plans a statement, runs it or shows its result
+     * takes the version from here.
+     */
+    GraphVersion visible(Call call, GraphVersion version) {
+        return call.request().isMasked() && version.hidden().isEmpty()
+                ? version.masked(marks.of(call.graph().id()))
+                : version;
+    }
 
     /** Runs work once the call gets a CPU slot, and passes it the call with its account. */
     <T> T admitted(Call call, Function<Call, T> work) {
@@ -166,8 +182,10 @@ final class QueryExecutor {
         }
     }
 
-    private Read read(Call call, GraphVersion version) {
-        PreparedQuery query = plan(call, version).query();
+    private Read read(Call call, GraphVersion whole) {
+        Plan plan = plan(call, whole);
+        GraphVersion version = plan.version();
+        PreparedQuery query = plan.query();
         if (query.isUpdate()) {
             var command = query.command(call.request().parameters());
             return new Read(query, command.map(each -> QueryAnswer.of(version, each)));
@@ -193,14 +211,18 @@ final class QueryExecutor {
         return environment;
     }
 
-    private Plan plan(Call call, GraphVersion version) {
+    private Plan plan(Call call, GraphVersion whole) {
+        GraphVersion version = visible(call, whole);
         return new Plan(version, prepare(call, version, each -> prepare(call, each)));
     }
 
     /** Bypasses the plan cache, because an editor checks texts while they are being typed. */
-    QueryCheck check(Graph graph, ViewAddress at, String text, String owner) {
+    QueryCheck check(Graph graph, ViewAddress at, String text, String owner, Dbms caller) {
         var limits = QueryRequest.Limits.INTERACTIVE.withTimeout(CHECK_MAX);
-        var request = new QueryRequest(text, Map.of(), Optional.empty(), limits).chargedTo(owner);
+        var request =
+                new QueryRequest(text, Map.of(), Optional.empty(), limits)
+                        .chargedTo(owner)
+                        .from(caller);
         return admitted(
                 call(graph, at, request),
                 call -> {
@@ -215,7 +237,7 @@ final class QueryExecutor {
                                                 cypher.prepare(
                                                         text,
                                                         request.language(),
-                                                        each.data(),
+                                                        visible(call, each).data(),
                                                         Set.of(),
                                                         call.deadline(),
                                                         call.account()));
@@ -228,17 +250,23 @@ final class QueryExecutor {
                 });
     }
 
-    PreparedQuery prepare(Call call, GraphVersion version) {
-        PreparedQuery query =
-                stage(
-                        "plan",
-                        () ->
-                                plans.prepare(
-                                        call.graph(),
-                                        version,
-                                        call.request(),
-                                        call.deadline(),
-                                        call.account()));
+    PreparedQuery prepare(Call call, GraphVersion whole) {
+        GraphVersion version = visible(call, whole);
+        PreparedQuery query;
+        try {
+            query =
+                    stage(
+                            "plan",
+                            () ->
+                                    plans.prepare(
+                                            call.graph(),
+                                            version,
+                                            call.request(),
+                                            call.deadline(),
+                                            call.account()));
+        } catch (HedgerowException e) {
+            throw version.masked(e);
+        }
         query.requireDatabase(call.request().dbms());
         if (call.request().isStored() && !version.schema().isOpen()) {
             reject(query, version, call.request(), Notification.Kind.IMPOSSIBLE, "stored query");
@@ -289,6 +317,12 @@ final class QueryExecutor {
 
     private GraphVersion merged(Call call, QueryRequest.Merged source) {
         String from = source.branch();
+        if (call.request().dbms().isMasked()) {
+            throw HedgerowException.of(
+                    Failure.FORBIDDEN,
+                    "The preview of a merge needs the right 'unmask', because the graph has hidden properties. Query the branch itself.",
+                    Reason.MASKED.with(true));
+        }
         if (call.at() instanceof ViewAddress.Head(String into)) {
             var merge =
                     MergeRequest.of(from, into, "")
@@ -360,7 +394,7 @@ final class QueryExecutor {
 
     /** Runs a read-only query on the second of two versions, and returns its columns. */
     private List<String> read(Call call, Comparison.Versions pair, RowSink rows) {
-        GraphVersion version = pair.to();
+        GraphVersion version = visible(call, pair.to());
         call.pair().set(pair);
         PreparedQuery query = prepareRead(call, version);
         var _ = execute(call, query, version, version.data(), rows);
@@ -389,9 +423,11 @@ final class QueryExecutor {
 
     void requirePossible(Graph graph, GraphVersion version, QueryRequest request) {
         var at = new ViewAddress.AtCommit(version.commit());
-        PreparedQuery query = admitted(call(graph, at, request), call -> prepare(call, version));
-        reject(query, version, request, Notification.Kind.IMPOSSIBLE, "check");
-        reject(query, version, request, Notification.Kind.IMPOSSIBLE_VALUE, "check");
+        Call call = call(graph, at, request);
+        PreparedQuery query = admitted(call, each -> prepare(each, version));
+        GraphVersion visible = visible(call, version);
+        reject(query, visible, request, Notification.Kind.IMPOSSIBLE, "check");
+        reject(query, visible, request, Notification.Kind.IMPOSSIBLE_VALUE, "check");
     }
 
     /** Turns a kind of warning into an error. */
@@ -472,6 +508,8 @@ final class QueryExecutor {
 
     PreparedQuery.Summary execute(
             Call call, PreparedQuery query, GraphVersion version, GraphData data, RowSink rows) {
+        assert visible(call, version).hidden().isEmpty() == version.hidden().isEmpty()
+                : "a statement runs on the version that it may see";
         boolean showsPlan =
                 call.has(Behavior.PLAN_AS_ROWS) && (query.isExplained() || query.isProfiled());
         Runnable release = versions.hold(call.graph().id(), version, call.control().job().holder());
@@ -491,7 +529,8 @@ final class QueryExecutor {
                                             call.request().parameters(),
                                             limits,
                                             call.request().dbms(),
-                                            new QueryHistory(call, version, releases, scheduler),
+                                            new QueryHistory(
+                                                    call, version, releases, scheduler, marks),
                                             showsPlan ? _ -> true : rows));
             call.log().used(summary.peakBytes());
             if (showsPlan) {

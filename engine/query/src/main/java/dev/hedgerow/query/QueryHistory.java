@@ -13,7 +13,9 @@ import dev.hedgerow.graph.Commit.Revision;
 import dev.hedgerow.graph.Commit.ValueOrigin;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.GraphMarks;
 import dev.hedgerow.graph.GraphView;
+import dev.hedgerow.graph.MaskedRows;
 import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.ViewAddress;
@@ -23,10 +25,12 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.query.admission.WorkScheduler;
 import dev.hedgerow.schema.EntityType;
+import dev.hedgerow.schema.HiddenProperties;
 import dev.hedgerow.schema.NodeType;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.TreeMap;
@@ -46,7 +50,12 @@ import org.jspecify.annotations.Nullable;
  * @param version that the statement reads; the uncommitted writes of its transaction have no
  *     history yet
  */
-record QueryHistory(Call call, GraphVersion version, Releases releases, WorkScheduler scheduler)
+record QueryHistory(
+        Call call,
+        GraphVersion version,
+        Releases releases,
+        WorkScheduler scheduler,
+        GraphMarks marks)
         implements GraphHistory {
     private static final int PAGE = 256;
 
@@ -60,6 +69,12 @@ record QueryHistory(Call call, GraphVersion version, Releases releases, WorkSche
 
     private Graph graph() {
         return call.graph();
+    }
+
+    /** For the versions that exist now. */
+    private MaskedRows visibleRows() {
+        return new MaskedRows(
+                call.request().isMasked() ? marks.of(graph().id()) : HiddenProperties.NONE);
     }
 
     /** Reads the store without a CPU slot. The rows that it decodes count until the work ends. */
@@ -193,9 +208,11 @@ record QueryHistory(Call call, GraphVersion version, Releases releases, WorkSche
                     memory.reserve(bytes(change));
                     changes.putIfAbsent(change.row(), change);
                 };
+        MaskedRows rows = visibleRows();
         var page =
                 MergePreview.Page.visiting((_, change, _) ->
-                        VisibleChanges.of(change, version.schema().isOpen())
+                        rows.change(change)
+                                .flatMap(each -> VisibleChanges.of(each, version.schema().isOpen()))
                                 // A join can leave the target's node as it is.
                                 .filter(each -> !change.isJoined() || each.isVisible())
                                 .ifPresent(add));
@@ -213,7 +230,9 @@ record QueryHistory(Call call, GraphVersion version, Releases releases, WorkSche
         try (GraphView view = graph().view(target)) {
             for (NodeType type : view.schema().relabelledIn(wanted.schema())) {
                 EntityType next = wanted.schema().find(type.number()).orElseThrow();
-                view.nodes(type).forEach(node -> add.accept(VisibleChanges.relabelled(node, next)));
+                view.nodes(type)
+                        .forEach(node ->
+                                add.accept(VisibleChanges.relabelled(rows.node(node), next)));
             }
         }
         return changes;
@@ -231,6 +250,7 @@ record QueryHistory(Call call, GraphVersion version, Releases releases, WorkSche
         private final dev.hedgerow.graph.Change.Cursor committed;
         private final SequencedMap<Object, Change> merged;
         private final ResourceAccount account;
+        private final MaskedRows rows;
         private long bytes;
 
         Changes(
@@ -242,6 +262,7 @@ record QueryHistory(Call call, GraphVersion version, Releases releases, WorkSche
             this.account = account;
             reserve(merged.values().stream().mapToLong(QueryHistory::bytes).sum());
             this.committed = graph().candidates(from, to);
+            this.rows = visibleRows();
         }
 
         private void reserve(long more) {
@@ -260,7 +281,9 @@ record QueryHistory(Call call, GraphVersion version, Releases releases, WorkSche
                 Optional<Change> change =
                         stored == null
                                 ? Optional.of(merged.pollFirstEntry().getValue())
-                                : VisibleChanges.of(stored, version.schema().isOpen())
+                                : rows.change(stored)
+                                        .flatMap(each ->
+                                                VisibleChanges.of(each, version.schema().isOpen()))
                                         .map(this::withMerge);
                 if (change.filter(Change::isVisible).isPresent()) {
                     return change.get();
@@ -289,22 +312,31 @@ record QueryHistory(Call call, GraphVersion version, Releases releases, WorkSche
                                 version.schema().isOpen() && ends.isEmpty()
                                         ? orDeletedEdge(own, (EntityKey.NodeKey) each, account)
                                         : each);
+        MaskedRows rows = visibleRows();
         return Rows.paged(last ->
                 key.isEmpty() || last.filter(each -> !each.isComplete()).isPresent()
                         ? List.of()
                         : read(
                                 account,
                                 () ->
-                                        graph()
-                                                .history(
-                                                        own,
-                                                        version.schema(),
-                                                        key.get(),
-                                                        before(last.map(Revision::commit)),
-                                                        REVISIONS)
-                                                .stream()
-                                                .flatMap(each -> revision(each).stream())
-                                                .toList()));
+                                        revisions(
+                                                key.get(),
+                                                before(last.map(Revision::commit)),
+                                                rows)));
+    }
+
+    /** The next page that has a visible change; empty at the end. */
+    private List<Revision> revisions(
+            EntityKey key, Optional<CommitTimestamp> before, MaskedRows rows) {
+        while (true) {
+            var stored = graph().history(own(), version.schema(), key, before, REVISIONS);
+            List<Revision> visible =
+                    stored.stream().flatMap(each -> revision(each, rows).stream()).toList();
+            if (!visible.isEmpty() || stored.isEmpty() || !stored.getLast().complete()) {
+                return visible;
+            }
+            before = Optional.of(stored.getLast().commit().id());
+        }
     }
 
     /**
@@ -338,7 +370,8 @@ record QueryHistory(Call call, GraphVersion version, Releases releases, WorkSche
         }
     }
 
-    private Optional<Revision> revision(dev.hedgerow.graph.Commit.Revision stored) {
+    private Optional<Revision> revision(
+            dev.hedgerow.graph.Commit.Revision stored, MaskedRows rows) {
         var blame = new TreeMap<String, Origin>();
         stored.blame()
                 .forEach((field, origin) -> {
@@ -351,18 +384,25 @@ record QueryHistory(Call call, GraphVersion version, Releases releases, WorkSche
                                         origin.review()));
                     }
                 });
-        return VisibleChanges.of(stored.change(), version.schema().isOpen())
+        return rows.change(stored.change())
+                .flatMap(each -> VisibleChanges.of(each, version.schema().isOpen()))
                 .map(change ->
                         new Revision(
                                 commit(stored.commit()),
                                 change,
                                 stored.complete(),
                                 stored.merged().stream()
-                                        .flatMap(each -> revision(each).stream())
+                                        .flatMap(each -> revision(each, rows).stream())
                                         .toList(),
                                 stored.mergedTruncated(),
                                 stored.author(),
-                                blame));
+                                rows.hidden().isEmpty() ? blame : visible(blame, change)));
+    }
+
+    private static Map<String, Origin> visible(Map<String, Origin> blame, Change change) {
+        var visible = new TreeMap<>(blame);
+        visible.keySet().retainAll(change.changed());
+        return visible;
     }
 
     private Optional<CommitTimestamp> before(Optional<Commit> last) {
@@ -371,8 +411,17 @@ record QueryHistory(Call call, GraphVersion version, Releases releases, WorkSche
                 : Optional.of(version.commit().next());
     }
 
-    private static Commit commit(dev.hedgerow.graph.Commit stored) {
-        return new Commit(stored.id().toString(), stored.time(), stored.actor(), stored.message());
+    private Commit commit(dev.hedgerow.graph.Commit stored) {
+        // The author of a stored text need not be the caller, whose messages it could copy.
+        String reader =
+                call.request().text().endsWith(QueryRequest.MASKED)
+                        ? ""
+                        : call.request().dbms().user();
+        return new Commit(
+                stored.id().toString(),
+                stored.time(),
+                stored.actor(),
+                version.hidden().isEmpty() ? stored.message() : MaskedRows.message(stored, reader));
     }
 
     @Override
@@ -383,7 +432,7 @@ record QueryHistory(Call call, GraphVersion version, Releases releases, WorkSche
                         account,
                         () ->
                                 graph().log(own(), before(last), PAGE).stream()
-                                        .map(QueryHistory::commit)
+                                        .map(this::commit)
                                         .toList()));
     }
 

@@ -33,6 +33,9 @@ public record QueryRequest(
         String owner,
         Dbms dbms,
         boolean isStored) {
+    /** Ends a text that runs without hidden properties, whoever runs it. */
+    public static final String MASKED = "\n// runs without hidden properties";
+
     // This constructor is not compact, because javac would drop the nullness of the parameters.
     public QueryRequest(
             String text,
@@ -74,6 +77,11 @@ public record QueryRequest(
                 "",
                 Dbms.NONE,
                 false);
+    }
+
+    /** Whether it runs on the graph without its hidden properties. */
+    public boolean isMasked() {
+        return dbms.isMasked() || text.endsWith(MASKED);
     }
 
     public QueryRequest in(Cypher.Language other) {

@@ -87,6 +87,16 @@ public final class SlowQueryLog {
         }
     }
 
+    /** Drops the texts of a graph, which can have names that its users have typed. */
+    void forget(GraphId graph) {
+        lock.lock();
+        try {
+            texts.keySet().removeIf(key -> key.graph().equals(graph));
+        } finally {
+            lock.unlock();
+        }
+    }
+
     /** A step of a plan; steps of subqueries are indented. */
     public record PlanStep(String step, String details) {}
 

@@ -3,6 +3,7 @@ package dev.hedgerow.query;
 import dev.hedgerow.columns.GraphVersion;
 import dev.hedgerow.columns.WritableVersion;
 import dev.hedgerow.cypher.Dbms;
+import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.cypher.PreparedQuery;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.WriteOutcome;
@@ -17,10 +18,12 @@ import dev.hedgerow.query.transaction.SeenValues;
 import dev.hedgerow.query.transaction.Workspace;
 import dev.hedgerow.schema.Blob;
 import dev.hedgerow.schema.Values;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +33,7 @@ final class Update {
     private final QueryExecutor executor;
     private final Call call;
     private final Workspace workspace;
+    private final Set<String> deletedEarlier;
     private final WriteAccess access;
     private final BiFunction<Call, GraphVersion, PreparedQuery> planner;
     private WriteAccess.@Nullable Author author;
@@ -61,6 +65,7 @@ final class Update {
         this.executor = executor;
         this.call = call;
         this.workspace = workspace;
+        this.deletedEarlier = Set.copyOf(workspace.deletedTypes());
         this.access = access;
     }
 
@@ -93,6 +98,8 @@ final class Update {
                 workspace.observed(observed.accept());
             }
             return result;
+        } catch (HedgerowException e) {
+            throw workspace.shown(e);
         }
     }
 
@@ -110,6 +117,8 @@ final class Update {
             outcome =
                     workspace.runAndCommit(
                             () -> attempt(savepoint), this::signature, call.waitLimit());
+        } catch (HedgerowException e) {
+            throw workspace.shown(e);
         }
         Result result = outcome.result();
         return outcome.commit()
@@ -177,9 +186,11 @@ final class Update {
     private Draft<Result> execute(Call admitted) {
         WriteAccess.Author signer = access.allow(workspace.branch());
         author = signer;
-        GraphVersion version =
+        GraphVersion whole =
                 executor.stage(
                         "snapshot", () -> workspace.snapshot(call.deadline(), admitted.account()));
+        GraphVersion version = executor.visible(call, whole);
+        workspace.showFailuresAs(version);
         QueryExecutor.requireCommit(version, call);
         PreparedQuery query = planner.apply(admitted, version);
         var rows = new ResultRows(call.request().limits(), true, admitted.account());
@@ -197,17 +208,25 @@ final class Update {
         }
         Clock clock = executor.environment().clock();
         long begun = clock.nanos();
-        var writable = new WritableVersion(version, executor.environment());
-        observed = seen == null ? null : seen.observe(query.flow(), version, writable.data());
+        var writable = new WritableVersion(whole, executor.environment());
+        var deleted = new HashSet<>(deletedEarlier);
+        GraphData data = version.masked(writable.data(), deleted);
+        observed = seen == null ? null : seen.observe(query.flow(), version, data);
         PreparedQuery.Summary summary =
                 observed == null
-                        ? executor.execute(admitted, query, version, writable.data(), rows)
+                        ? executor.execute(admitted, query, version, data, rows)
                         : executor.execute(
                                 admitted, query, version, observed.data(), observed.sending(rows));
         WritableVersion.Changes changes = workspace.finish(writable, summary.writes());
+        workspace.deletedTypes().addAll(deleted);
         rows.settle();
         var answer =
-                QueryAnswer.of(changes.version(), call, query, rows, (clock.nanos() - begun) / 1e6);
+                QueryAnswer.of(
+                        changes.version().masked(version.hidden()),
+                        call,
+                        query,
+                        rows,
+                        (clock.nanos() - begun) / 1e6);
         if (!answer.warnings().isEmpty()) {
             answer =
                     answer.withWarningsAlsoIn(

@@ -49,6 +49,7 @@ public final class AccessControl implements Feature {
                         Stream.of(
                                 tenants.routes(),
                                 new TokenResource(core).routes(),
+                                new HiddenResource(core).routes(),
                                 new SuspensionResource(core).routes(),
                                 new UserResource(core, accounts).routes(),
                                 new PolicyResource(core).routes(),

@@ -232,7 +232,8 @@ final class Accounts {
                         Optional.of("agent/%s/".formatted(user.name())).filter(_ -> isAgent),
                         Optional.empty(),
                         false,
-                        Optional.empty());
+                        Optional.empty(),
+                        false);
         var owner =
                 new AccessToken.Owner(
                         isAgent ? Principal.Kind.AGENT : Principal.Kind.PERSON,

@@ -240,7 +240,7 @@ final class PolicyParser {
 
     static String noAction(String word) {
         return ("unknown action '%.40s': expected run, read, write, schema, release, approve,"
-                        + " create or administer")
+                        + " create, unmask or administer")
                 .formatted(word);
     }
 

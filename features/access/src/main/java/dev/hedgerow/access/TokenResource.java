@@ -208,6 +208,7 @@ final class TokenResource {
                 scope.queries().map(List::copyOf),
                 Optional.of(true).filter(_ -> scope.memoryOnly()),
                 scope.memoryScope(),
+                Optional.of(true).filter(_ -> scope.unmasks()),
                 Optional.of(Principal.person(principal.actor())).filter(_ -> isOfUser),
                 Optional.of(
                                 principal.grants().stream()
@@ -280,7 +281,8 @@ final class TokenResource {
                 requested.branches(),
                 Optional.empty(),
                 true,
-                requested.scope().map(TokenResource::checkedScope));
+                requested.scope().map(TokenResource::checkedScope),
+                requested.unmask().orElse(false));
     }
 
     /** A memory strips the scope of a request, and takes an empty one for none. */
@@ -325,7 +327,8 @@ final class TokenResource {
                 requested.branches(),
                 requested.queries().map(TreeSet::new),
                 false,
-                Optional.empty());
+                Optional.empty(),
+                requested.unmask().orElse(false));
     }
 
     /** The queries need not exist yet. */
@@ -418,6 +421,7 @@ final class TokenResource {
                 token.scope().queries().map(List::copyOf),
                 Optional.of(true).filter(_ -> token.scope().memoryOnly()),
                 token.scope().memoryScope(),
+                Optional.of(true).filter(_ -> token.scope().unmasks()),
                 token.issuer(),
                 ResponseFormats.time(token.created()),
                 token.expires().map(ResponseFormats::time),

@@ -97,4 +97,18 @@ public interface AccessEndpoints {
             Endpoint.delete("/v1/session", NoParameters.class, Token.Session.class)
                     .withoutKey()
                     .withoutToken();
+
+    /** Lists the hidden properties of a graph. */
+    Endpoint<OfGraph, HiddenProperties> SHOW_HIDDEN_PROPERTIES =
+            Endpoint.get("/v1/graphs/{graph}/hidden", OfGraph.class, HiddenProperties.class);
+
+    /**
+     * Hides properties in every branch and commit from callers without the right {@code unmask}, or
+     * shows them again. Requires the right to administer.
+     */
+    Endpoint<HideRequest, HiddenProperties> HIDE_PROPERTIES =
+            Endpoint.post("/v1/graphs/{graph}/hidden", HideRequest.class, HiddenProperties.class)
+                    .withoutKey();
+
+    record HideRequest(String graph, HiddenProperties.Change body) {}
 }

@@ -326,6 +326,7 @@ public final class History {
      * @param seed the seed from which an open graph derives ids; only for callers who may write
      * @param captions by label, the property that names its nodes now. They belong to no commit.
      * @param datasets the names of the branch's datasets now. Their baselines are not in the feed.
+     * @param hidden the marks of the graph's hidden properties now. The feed has their values.
      */
     public record Feed(
             String graph,
@@ -338,7 +339,8 @@ public final class History {
             String next,
             Optional<String> seed,
             Map<String, String> captions,
-            List<String> datasets) {}
+            List<String> datasets,
+            List<String> hidden) {}
 
     /**
      * A page of commits that changed one node, newest first, each with this change.

@@ -239,6 +239,9 @@ public record Review(
      *     gives a reason
      * @param stale the changes whose nodes {@code into} has changed since they were written; absent
      *     if there are none
+     * @param masked present if the caller may not read the graph's hidden properties. The counts
+     *     are then those of the branch itself, and conflicts, violations, stale changes, digests
+     *     and changes of the schema are left out.
      */
     @SchemaName("ReviewEffect")
     public record Effect(
@@ -261,7 +264,8 @@ public record Review(
             List<String> otherBranches,
             int otherBranchCount,
             Optional<String> foreignCommits,
-            Optional<StaleChanges> stale) {
+            Optional<StaleChanges> stale,
+            Optional<Boolean> masked) {
         /** The places of violations that prevent even a preview. */
         public static final Set<String> WHOLE_MERGE = Set.of("schema", "history");
     }

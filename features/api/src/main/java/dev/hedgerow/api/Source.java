@@ -55,7 +55,11 @@ public record Source(
 
     /** A time in which a graph was behind its source. It has no end while it lasts. */
     @SchemaName("SourcePeriod")
-    public record Period(Instant since, Optional<Instant> until, String reason) {}
+    public record Period(Instant since, Optional<Instant> until, String reason) {
+        public Period with(String otherReason) {
+            return new Period(since, until, otherReason);
+        }
+    }
 
     /**
      * How far an answer from main is behind the graph's source.

@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param queries the stored queries to which the token is limited. Absent: it is not limited.
  * @param memoryOnly whether it can only use its graph as a memory. Absent: it is not limited.
  * @param scope the scope of that memory to which it is bound
+ * @param unmask whether it was given the right to read hidden properties
  * @param name the actor of its commits: {@code USER via NAME} if a user owns it, and with the
  *     suffix {@code .scope-DIGEST} if it is bound
  * @param suspended present if the token has come from a backup, and is not resumed yet
@@ -31,6 +32,7 @@ public record Token(
         Optional<List<String>> queries,
         Optional<Boolean> memoryOnly,
         Optional<String> scope,
+        Optional<Boolean> unmask,
         String issuer,
         Instant createdAt,
         Optional<Instant> expiresAt,
@@ -96,6 +98,7 @@ public record Token(
      * @param right {@code write} includes {@code read}. {@code administer} includes both, and the
      *     deletion of graphs and the administration of tokens. Of a user, the highest on any graph.
      * @param scope the memory scope to which the token is bound
+     * @param unmask whether the token was given the right to read hidden properties
      * @param user who has signed in, or owns the token
      * @param grants the grants of that user
      */
@@ -108,6 +111,7 @@ public record Token(
             Optional<List<String>> queries,
             Optional<Boolean> memoryOnly,
             Optional<String> scope,
+            Optional<Boolean> unmask,
             Optional<String> user,
             Optional<List<Grant>> grants) {}
 
@@ -158,6 +162,8 @@ public record Token(
      * @param ownerless whether an administrator who has signed in creates a token that is
      *     independent of users. Otherwise it has at most the current grants of its owner, and never
      *     approves.
+     * @param unmask whether it reads hidden properties, as administrators do. A user's token also
+     *     needs the user to have that right.
      */
     public record CreateToken(
             @Constraint(min = 1, max = 128) String name,
@@ -168,7 +174,8 @@ public record Token(
             @Constraint(min = 1, max = 315_360_000) Optional<Long> validSeconds,
             Optional<Boolean> ownerless,
             Optional<String> memory,
-            @Constraint(min = 1, max = 200) Optional<String> scope) {
+            @Constraint(min = 1, max = 200) Optional<String> scope,
+            Optional<Boolean> unmask) {
         public CreateToken(
                 String name,
                 Optional<String> right,
@@ -183,6 +190,7 @@ public record Token(
                     branches,
                     queries,
                     validSeconds,
+                    Optional.empty(),
                     Optional.empty(),
                     Optional.empty(),
                     Optional.empty());
@@ -207,6 +215,7 @@ public record Token(
                     validSeconds,
                     Optional.empty(),
                     memory,
+                    Optional.empty(),
                     Optional.empty());
         }
     }

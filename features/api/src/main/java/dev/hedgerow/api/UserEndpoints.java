@@ -87,7 +87,7 @@ public interface UserEndpoints {
     /**
      * A question about the policy.
      *
-     * @param action run, read, write, schema, release, approve, create or administer
+     * @param action run, read, write, schema, release, approve, create, unmask or administer
      * @param graph the name of a graph, which need not exist
      * @param branch the branch to check; default: main
      */

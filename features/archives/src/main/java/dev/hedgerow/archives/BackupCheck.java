@@ -3,7 +3,7 @@ package dev.hedgerow.archives;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.route.JsonRecords;
 import dev.hedgerow.egress.Egress;
-import dev.hedgerow.graph.Graph.CatalogEntry;
+import dev.hedgerow.graph.CatalogEntry;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;

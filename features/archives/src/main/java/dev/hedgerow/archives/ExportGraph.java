@@ -138,7 +138,7 @@ final class ExportGraph implements OperationType<ExportGraph.Request> {
                             subject.commit(),
                             view.storedQueries(),
                             view.migrations(),
-                            GraphSettings.forClones(core.store(), graph.id(), view));
+                            GraphSettings.forClones(core.engine(), graph.id(), view));
             Manifest written =
                     core.queries()
                             .admit(

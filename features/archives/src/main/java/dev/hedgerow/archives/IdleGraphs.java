@@ -2,7 +2,7 @@ package dev.hedgerow.archives;
 
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.route.JsonRecords;
-import dev.hedgerow.graph.Graph.CatalogEntry;
+import dev.hedgerow.graph.CatalogEntry;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.ValueMap;
 import dev.hedgerow.operations.Origin;

@@ -10,7 +10,7 @@ import dev.hedgerow.core.route.Route;
 import dev.hedgerow.database.ErasureReport.Copy;
 import dev.hedgerow.database.host.Copies;
 import dev.hedgerow.database.host.GraphPart;
-import dev.hedgerow.graph.Graph.CatalogEntry;
+import dev.hedgerow.graph.CatalogEntry;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;

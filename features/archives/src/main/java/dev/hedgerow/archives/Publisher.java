@@ -425,7 +425,7 @@ final class Publisher {
                                 core.store().time().plus(RENEWAL.plus(every).multipliedBy(2)));
         Manifest.Settings settings;
         try (GraphView view = graph.view(new ViewAddress.AtCommit(head))) {
-            settings = GraphSettings.forClones(core.store(), graph.id(), view);
+            settings = GraphSettings.forClones(core.engine(), graph.id(), view);
         }
         // A snapshot in an earlier layout lacks what new clones should get.
         boolean isCurrent = log.isPresent() && before.orElseThrow().version() == Manifest.VERSION;

@@ -14,7 +14,7 @@ import dev.hedgerow.core.route.Route;
 import dev.hedgerow.database.host.GraphReplacement;
 import dev.hedgerow.database.host.RequestOperation;
 import dev.hedgerow.graph.Branch;
-import dev.hedgerow.graph.Graph.CatalogEntry;
+import dev.hedgerow.graph.CatalogEntry;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.CommitTimestamp;

@@ -1,7 +1,7 @@
 package dev.hedgerow.automation;
 
 import dev.hedgerow.database.host.GraphPart;
-import dev.hedgerow.graph.Graph.CatalogEntry;
+import dev.hedgerow.graph.CatalogEntry;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.operations.Schedules;
 import dev.hedgerow.operations.State;

@@ -4,7 +4,7 @@ import dev.hedgerow.core.event.EventType;
 import dev.hedgerow.database.host.GraphPart;
 import dev.hedgerow.egress.AllowedHosts;
 import dev.hedgerow.egress.Secrets;
-import dev.hedgerow.graph.Graph.CatalogEntry;
+import dev.hedgerow.graph.CatalogEntry;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
@@ -50,7 +50,12 @@ record WebhookPart(Operations operations, Outbox events, Secrets secrets, Allowe
         webhooks(tx, graph).forEach(each -> each.of(successor).put(tx, each.announced(tx)));
         var restored =
                 new CatalogEntry(
-                        successor, graph.tenant(), graph.name(), graph.created(), graph.actor());
+                        successor,
+                        graph.tenant(),
+                        graph.name(),
+                        graph.created(),
+                        graph.actor(),
+                        graph.hidden());
         events.emit(
                 tx,
                 graph.tenant(),

@@ -63,7 +63,7 @@ record MemoryView(
     List<String> staleness() {
         return memory.core()
                 .staleness()
-                .of(memory.graph(), at, answer("RETURN 1", Map.of()).commit())
+                .of(memory.principal(), memory.graph(), at, answer("RETURN 1", Map.of()).commit())
                 .warnings();
     }
 

@@ -5,7 +5,7 @@ import dev.hedgerow.cells.CellLink;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.database.host.Copies;
 import dev.hedgerow.database.host.Erase;
-import dev.hedgerow.graph.Graph.CatalogEntry;
+import dev.hedgerow.graph.CatalogEntry;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Deadline;

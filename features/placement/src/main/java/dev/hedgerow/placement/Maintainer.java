@@ -8,8 +8,8 @@ import dev.hedgerow.core.Core;
 import dev.hedgerow.core.access.AccessTokens;
 import dev.hedgerow.database.host.GraphDeletion;
 import dev.hedgerow.fleet.Fleet;
+import dev.hedgerow.graph.CatalogEntry;
 import dev.hedgerow.graph.DeletedGraphs;
-import dev.hedgerow.graph.Graph;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Page;
@@ -97,7 +97,7 @@ final class Maintainer implements OperationType<Maintainer.Request> {
     }
 
     private Placements.Copy copy(Reader now, DeletedGraphs.Stored stored) {
-        Graph.CatalogEntry graph = stored.entry();
+        CatalogEntry graph = stored.entry();
         return new Placements.Copy(
                 GraphDeletion.intent(
                         graph,

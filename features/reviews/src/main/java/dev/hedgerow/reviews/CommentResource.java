@@ -5,6 +5,7 @@ import dev.hedgerow.api.OfGraph;
 import dev.hedgerow.api.Review;
 import dev.hedgerow.api.ReviewEndpoints;
 import dev.hedgerow.core.Core;
+import dev.hedgerow.core.access.MaskedCallers;
 import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.access.Privilege;
 import dev.hedgerow.core.event.Events;
@@ -73,6 +74,9 @@ record CommentResource(Core core, Events events, ReviewResource reviews, ReviewC
                     throw HedgerowException.of(Failure.FORBIDDEN, reason);
                 });
         Review.Comment body = request.body();
+        if (body.change().isPresent()) {
+            core.authorizer().checkUnmasks(principal, "comment on a single change", graph.entry());
+        }
         String act = "%s %s %s %s".formatted(COMMENT, graph.id(), review.id(), body);
         // The change that a repeated request names can be gone.
         if (core.once().of(graph.id()).previousResult(principal, call.key(), act).isEmpty()) {
@@ -413,9 +417,13 @@ record CommentResource(Core core, Events events, ReviewResource reviews, ReviewC
                                 ReviewResource.READ,
                                 request.graph());
         var inbox = new FeedbackInbox(graph.id(), call.principal().actor());
-        return reviews.read(now ->
-                new Review.Feedback(
-                        inbox.view(now, inbox.shown(now, _ -> true), _ -> true),
-                        inbox.items(now).size()));
+        return reviews.read(now -> {
+            List<Review.Event> events = inbox.view(now, inbox.shown(now, _ -> true), _ -> true);
+            return new Review.Feedback(
+                    MaskedCallers.includes(call.principal(), graph.entry())
+                            ? MaskedReviews.events(events)
+                            : events,
+                    inbox.items(now).size());
+        });
     }
 }

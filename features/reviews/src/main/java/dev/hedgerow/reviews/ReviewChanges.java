@@ -10,6 +10,7 @@ import dev.hedgerow.api.ReviewEndpoints.ListReviewChangesRequest;
 import dev.hedgerow.api.ReviewEndpoints.ListReviewGroupsRequest;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.access.Authorizer;
+import dev.hedgerow.core.access.MaskedCallers;
 import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.access.Privilege;
 import dev.hedgerow.core.catalog.GraphSettings;
@@ -400,6 +401,14 @@ final class ReviewChanges {
                 core.authorizer()
                         .graph(principal, Privilege.READ, ReviewResource.READ, request.graph());
         Difference.Selection selection = RowResource.selection(request.selection());
+        if (request.group().isPresent() || request.since().isPresent()) {
+            core.authorizer()
+                    .checkUnmasks(principal, "select changes by 'group' or 'since'", graph.entry());
+        }
+        if (MaskedCallers.includes(principal, graph.entry())) {
+            return new MaskedReviews(core, graph)
+                    .changes(reviews.find(graph, request.review()), selection);
+        }
         if (request.group().isPresent()
                 && (selection.type().isPresent() || selection.kind().isPresent())) {
             throw Call.invalid(
@@ -510,7 +519,20 @@ final class ReviewChanges {
                 core.authorizer()
                         .graph(principal, Privilege.READ, ReviewResource.READ, request.graph());
         StoredReview review = reviews.find(graph, request.review());
+        if (request.label().isPresent() || request.since().isPresent()) {
+            core.authorizer()
+                    .checkUnmasks(principal, "select changes by 'label' or 'since'", graph.entry());
+        }
         try {
+            if (MaskedCallers.includes(principal, graph.entry())) {
+                var page =
+                        new Difference.Selection(
+                                Optional.empty(),
+                                Optional.empty(),
+                                request.page().after(),
+                                request.page().limit());
+                return new MaskedReviews(core, graph).groups(review, page);
+            }
             return with(
                     principal,
                     graph,

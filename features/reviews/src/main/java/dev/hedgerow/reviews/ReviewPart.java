@@ -6,9 +6,9 @@ import dev.hedgerow.core.branch.ReviewLog;
 import dev.hedgerow.core.event.Events;
 import dev.hedgerow.database.host.GraphPart;
 import dev.hedgerow.database.host.TextEraser;
+import dev.hedgerow.graph.CatalogEntry;
 import dev.hedgerow.graph.Erasure;
 import dev.hedgerow.graph.Graph;
-import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.GraphId;
@@ -63,7 +63,8 @@ record ReviewPart(Core core, Events events, ReviewChanges indexes) implements Gr
                                         graph.tenant(),
                                         graph.name(),
                                         graph.created(),
-                                        graph.actor()));
+                                        graph.actor(),
+                                        graph.hidden()));
         ReviewStore.inheritIds(tx, graph.id(), successor);
         List<String> lost =
                 ReviewNotes.inherit(

@@ -10,6 +10,7 @@ import dev.hedgerow.api.ReviewEndpoints.ListReviewsRequest;
 import dev.hedgerow.api.ReviewEndpoints.OpenReviewRequest;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.access.Authorizer;
+import dev.hedgerow.core.access.MaskedCallers;
 import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.access.Privilege;
 import dev.hedgerow.core.catalog.GraphSettings;
@@ -371,6 +372,18 @@ public final class ReviewResource {
             StoredReview review,
             Optional<Review.Effect> effect,
             boolean isWhole) {
+        Review whole = wholeView(principal, graph, review, effect, isWhole);
+        return MaskedCallers.includes(principal, graph.entry())
+                ? new MaskedReviews(core, graph).of(review, whole)
+                : whole;
+    }
+
+    private Review wholeView(
+            Principal principal,
+            Graph graph,
+            StoredReview review,
+            Optional<Review.Effect> effect,
+            boolean isWhole) {
         try (var now = core.store().snapshot()) {
             return ReviewViews.review(
                     now,
@@ -499,6 +512,10 @@ public final class ReviewResource {
         Graph graph =
                 authorizer.graph(call.principal(), Privilege.READ, CLOSE_REVIEW, request.graph());
         StoredReview review = find(graph, request.review());
+        if (review.isStanding()) {
+            authorizer.checkUnmasks(
+                    call.principal(), "reject the review of a memory", graph.entry());
+        }
         if (rejections.tryReject(call, graph, review, seen, end, reason.strip())) {
             withdrawEmptySuccessor(call.principal(), graph, review);
             return withoutEffect(call.principal(), graph, review.id());

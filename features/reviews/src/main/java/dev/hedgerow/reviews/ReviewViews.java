@@ -140,7 +140,8 @@ final class ReviewViews {
                 others.stream().limit(BRANCHES_MAX).toList(),
                 others.size(),
                 effect.isRefused() ? Optional.empty() : ForeignCommits.obstacle(graph, merge, true),
-                effect.stale());
+                effect.stale(),
+                Optional.empty());
     }
 
     /** A step as text, which does not keep its schemas in memory. Charges the current account. */

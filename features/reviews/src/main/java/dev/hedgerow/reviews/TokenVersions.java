@@ -3,6 +3,7 @@ package dev.hedgerow.reviews;
 import dev.hedgerow.api.Rules;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.access.Authorizer;
+import dev.hedgerow.core.access.MaskedCallers;
 import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.access.Privilege;
 import dev.hedgerow.core.branch.TagResource;
@@ -11,6 +12,7 @@ import dev.hedgerow.cypher.Dbms;
 import dev.hedgerow.database.host.VersionControl;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Commit;
+import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.MergeConflict;
 import dev.hedgerow.graph.MergeOutcome;
@@ -51,6 +53,11 @@ record TokenVersions(
                     "The token of %s may not read other branches or the history of the graph %s: it is limited to stored queries"
                             .formatted(principal.actor(), graph.entry().name()));
         }
+    }
+
+    @Override
+    public void checkPreview() {
+        core.authorizer().checkUnmasks(principal, "preview a merge", graph.entry());
     }
 
     @Override
@@ -130,6 +137,9 @@ record TokenVersions(
         if (review.isPresent()) {
             return askAgain(request, review.get());
         }
+        if (MaskedCallers.includes(principal, graph.entry())) {
+            return propose(request);
+        }
         if (Authorizer.allows(
                         principal, Privilege.WRITE, graph.entry(), graph.branch(request.into()))
                 && Authorizer.mayCommit(principal, graph, request.into())) {
@@ -147,6 +157,7 @@ record TokenVersions(
 
     private Result directly(MergeRequest request, String reason, MergeRequest.Progress progress) {
         String verb = request.source().verb();
+        core.authorizer().checkUnmasks(principal, verb, graph.entry());
         return Result.of(
                 new ReviewAudit(core)
                         .refusable(
@@ -183,6 +194,23 @@ record TokenVersions(
                 && preview.inConflict() == 0) {
             return Result.of(new MergeOutcome.UpToDate(preview.into()));
         }
+        String id = open(request);
+        Optional<MergeOutcome> outcome =
+                reviews.find(graph, id)
+                        .end()
+                        .flatMap(StoredReview.End::commit)
+                        .<MergeOutcome>map(commit ->
+                                new MergeOutcome.Merged(
+                                        commit, preview.counts(), false, Optional.empty()))
+                        .or(() ->
+                                Optional.of(
+                                                new MergeOutcome.Conflicts(
+                                                        preview.conflicts(), preview.inConflict()))
+                                        .filter(each -> each.total() > 0));
+        return new Result(outcome, Optional.of(id));
+    }
+
+    private String open(MergeRequest request) {
         String id =
                 reviews.ask(
                         principal,
@@ -197,19 +225,21 @@ record TokenVersions(
         if (request.ifHeads().from().stream().allMatch(reviews.find(graph, id).commit()::equals)) {
             automatic.attempt(principal, graph, id);
         }
-        Optional<MergeOutcome> outcome =
+        return id;
+    }
+
+    /** Asks without a preview, whose conflicts and counts depend on hidden values. */
+    private Result propose(MergeRequest request) {
+        requireHead(request, graph.head(request.from()));
+        String id = open(request);
+        return new Result(
                 reviews.find(graph, id)
                         .end()
                         .flatMap(StoredReview.End::commit)
-                        .<MergeOutcome>map(commit ->
+                        .map(commit ->
                                 new MergeOutcome.Merged(
-                                        commit, preview.counts(), false, Optional.empty()))
-                        .or(() ->
-                                Optional.of(
-                                                new MergeOutcome.Conflicts(
-                                                        preview.conflicts(), preview.inConflict()))
-                                        .filter(each -> each.total() > 0));
-        return new Result(outcome, Optional.of(id));
+                                        commit, Counts.NONE, false, Optional.empty())),
+                Optional.of(id));
     }
 
     /** The author's new commits join the review, which answers a reviewer who has returned it. */

@@ -14,6 +14,7 @@ import dev.hedgerow.files.Row;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.GraphMarks;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.SchemaMigrationResult;
 import dev.hedgerow.kernel.CommitTimestamp;
@@ -281,6 +282,7 @@ final class Rebuild {
     private Loaded load(Database database, SourcePlan plan, Optional<ChangeLog.Start> start) {
         String schema = plan.schema();
         SourceSchema declared = SourceSchema.parse(schema);
+        context.write(tx -> GraphMarks.derive(tx, graph.id(), plan.derivations()));
         prepare(declared);
         return new Loaded(
                 new Definition(

@@ -22,6 +22,7 @@ import dev.hedgerow.core.route.ResponseFormats;
 import dev.hedgerow.core.route.Route;
 import dev.hedgerow.database.host.GraphPattern;
 import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.CatalogEntry;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.kernel.Digests;
 import dev.hedgerow.kernel.Failure;
@@ -383,7 +384,7 @@ final class SourceResource {
                                                                                 .after()
                                                                                 .orElse(""))
                                                         > 0)
-                                .sorted(Comparator.comparing(Graph.CatalogEntry::name))
+                                .sorted(Comparator.comparing(CatalogEntry::name))
                                 .limit(request.page().limit())
                                 .map(each -> views.of(now, each, false))
                                 .toList());

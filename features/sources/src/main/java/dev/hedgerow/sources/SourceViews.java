@@ -5,7 +5,7 @@ import dev.hedgerow.connectors.Mappings;
 import dev.hedgerow.connectors.SourceSchema;
 import dev.hedgerow.core.catalog.GraphViews;
 import dev.hedgerow.core.route.ResponseFormats;
-import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.CatalogEntry;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Page;
@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 
 /** Sources as the API shows them, without their passwords. */
 record SourceViews(SourceContext context) {
-    Source of(Reader now, Graph.CatalogEntry graph, boolean withMapping) {
+    Source of(Reader now, CatalogEntry graph, boolean withMapping) {
         String id = graph.id().value();
         if (Clones.isClone(now, id)) {
             return Clones.view(now, context.core().graphs().peek(graph));
@@ -77,7 +77,7 @@ record SourceViews(SourceContext context) {
     }
 
     /** Empty also for a graph without a source. */
-    Optional<Source.Period> behind(Reader now, Graph.CatalogEntry graph) {
+    Optional<Source.Period> behind(Reader now, CatalogEntry graph) {
         String id = graph.id().value();
         if (Clones.isClone(now, id)) {
             return Clones.behind(now, id);

@@ -237,7 +237,7 @@ final class ScriptSandbox implements Access {
     }
 
     @Override
-    public void checkRead(Reader reader, GraphId id) {
+    public void checkRead(Reader reader, Graph read) {
         check();
     }
 

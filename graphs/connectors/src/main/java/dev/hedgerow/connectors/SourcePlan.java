@@ -2,11 +2,13 @@ package dev.hedgerow.connectors;
 
 import dev.hedgerow.connectors.mapper.CatalogComparison;
 import dev.hedgerow.connectors.mapper.Declarations;
+import dev.hedgerow.connectors.mapper.Derivations;
 import dev.hedgerow.connectors.mapper.DirectMapper;
 import dev.hedgerow.connectors.mapper.TenantRules;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Violation;
+import dev.hedgerow.schema.HiddenProperties;
 import dev.hedgerow.schema.Schemas;
 import java.util.List;
 import java.util.Set;
@@ -110,5 +112,10 @@ public record SourcePlan(
      */
     public String schema() {
         return Declarations.of(tables);
+    }
+
+    /** What the mapping computes from the columns of other properties. */
+    public List<HiddenProperties.Derivation> derivations() {
+        return Derivations.of(new MappedTables(tables));
     }
 }

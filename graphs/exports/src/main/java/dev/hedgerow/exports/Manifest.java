@@ -73,13 +73,17 @@ public record Manifest(
      *
      * @param captions by label, the property that names its nodes
      * @param datasets the names of the datasets, whose baselines stay in the origin
+     * @param hidden the marks of hidden properties
      */
-    public record Settings(Map<String, String> captions, List<String> datasets) {
-        public static final Settings NONE = new Settings(Map.of(), List.of());
+    public record Settings(
+            Map<String, String> captions, List<String> datasets, List<String> hidden) {
+        public static final Settings NONE = new Settings(Map.of(), List.of(), List.of());
 
         public Settings {
             captions = Collections.unmodifiableMap(new TreeMap<>(captions));
             datasets = datasets.stream().sorted().distinct().toList();
+            // The first releases did not write it.
+            hidden = List.copyOf(Objects.requireNonNullElse(hidden, List.of()));
         }
     }
 

@@ -1,6 +1,5 @@
 package dev.hedgerow.graph;
 
-import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.storage.BranchName;
 import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.graph.storage.RangeCleaner;

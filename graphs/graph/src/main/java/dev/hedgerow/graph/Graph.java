@@ -786,14 +786,4 @@ public final class Graph {
     public Store.Watch watch(String branch) {
         return branches.watch(branch);
     }
-
-    /**
-     * A graph in the catalog.
-     *
-     * @param name unique in its tenant
-     * @param created the commit that created it, the first of main
-     * @param actor who created it
-     */
-    public record CatalogEntry(
-            GraphId id, String tenant, String name, CommitTimestamp created, String actor) {}
 }

@@ -1,7 +1,6 @@
 package dev.hedgerow.graph;
 
 import dev.hedgerow.graph.Branch.Rules;
-import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.archive.DumpPart;
 import dev.hedgerow.graph.archive.DumpWriter;
 import dev.hedgerow.graph.archive.StagedDump;
@@ -20,6 +19,7 @@ import dev.hedgerow.graph.storage.CommitWriter;
 import dev.hedgerow.graph.storage.ErasedRows;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.GraphKeys;
+import dev.hedgerow.graph.storage.HiddenMarks;
 import dev.hedgerow.graph.storage.KeySummaries;
 import dev.hedgerow.graph.storage.SchemaVersions;
 import dev.hedgerow.graph.storage.StoredVectors;
@@ -137,7 +137,15 @@ public final class Graphs {
 
     private GraphId create(Transaction tx, CreateGraph request, Schema schema, Rules main) {
         GraphId id = ids.graph();
-        register(tx, id, request.tenant(), request.name(), request.actor(), Optional.empty());
+        register(
+                tx,
+                new CatalogEntry(
+                        id,
+                        request.tenant(),
+                        request.name(),
+                        NamedFields.THIS_COMMIT,
+                        request.actor(),
+                        List.of()));
         Schema first = schema.isOpen() ? schema.seeded(ids.body() + ids.body()) : schema;
         createMain(tx, context(id).with(CommitPolicy.TRUSTED), first, request.actor(), main);
         return id;
@@ -169,7 +177,7 @@ public final class Graphs {
         CatalogEntry entry =
                 store.transact(tx -> {
                     createMain(tx, context(id).with(policy), first, actor, Rules.NONE);
-                    var mark = new CatalogEntry(id, tenant, name, tx.stamp(), actor);
+                    var mark = new CatalogEntry(id, tenant, name, tx.stamp(), actor, List.of());
                     tx.put(GraphKeys.unlisted(id), encode(mark).tuple());
                     return mark;
                 });
@@ -189,21 +197,18 @@ public final class Graphs {
         return new Staged(new UnlistedGraph(context(unlisted.id()), inPublish));
     }
 
-    /**
-     * @param created the first commit of main; empty if that is the commit of this transaction
-     */
-    private void register(
-            Transaction tx,
-            GraphId id,
-            String tenant,
-            String name,
-            String actor,
-            Optional<CommitTimestamp> created) {
-        requireFree(tx, tenant, name);
+    private void register(Transaction tx, CatalogEntry entry) {
+        requireFree(tx, entry.tenant(), entry.name());
+        tx.put(GraphKeys.name(entry.tenant(), entry.name()), Tuple.of(entry.id().value()));
+        encode(entry).put(tx, GraphKeys.GRAPH, graphKey(entry.id()));
+        noteHidden(tx, entry);
+    }
 
-        tx.put(GraphKeys.name(tenant, name), Tuple.of(id.value()));
-        encode(new CatalogEntry(id, tenant, name, created.orElse(NamedFields.THIS_COMMIT), actor))
-                .put(tx, GraphKeys.GRAPH, graphKey(id));
+    /** See {@link GraphKeys#hides}. */
+    static void noteHidden(Transaction tx, CatalogEntry graph) {
+        if (!graph.hidden().isEmpty()) {
+            tx.put(GraphKeys.hides(graph.tenant()), Tuple.of());
+        }
     }
 
     /** Returns the name, or fails with INVALID_REQUEST if it is not a valid graph name. */
@@ -244,6 +249,12 @@ public final class Graphs {
         /** The id that the graph will have. */
         public GraphId id() {
             return rows.id();
+        }
+
+        /** Adds marks of hidden properties to those that have come with the rows. */
+        public Staged hiding(List<String> marks) {
+            rows.hide(marks);
+            return this;
         }
 
         @Override
@@ -295,7 +306,8 @@ public final class Graphs {
     public GraphId publish(
             Transaction tx, Staged staged, String tenant, String name, String actor, Rules main) {
         StagedGraph graph = staged.rows;
-        register(tx, graph.id(), tenant, name, actor, graph.publish(tx, actor, main));
+        CommitTimestamp created = graph.publish(tx, actor, main).orElse(NamedFields.THIS_COMMIT);
+        register(tx, new CatalogEntry(graph.id(), tenant, name, created, actor, graph.hidden()));
         return graph.id();
     }
 
@@ -307,6 +319,14 @@ public final class Graphs {
     /** What graphs have used on this server. */
     public UsageCounters usage() {
         return usage;
+    }
+
+    Store store() {
+        return store;
+    }
+
+    HiddenMarks hidden() {
+        return schemas.hidden();
     }
 
     GraphContext context(GraphId id) {
@@ -490,8 +510,15 @@ public final class Graphs {
         requireFree(tx, entry.tenant(), name);
         tx.put(GraphKeys.name(entry.tenant(), name), Tuple.of(entry.id().value()));
         var named =
-                new CatalogEntry(entry.id(), entry.tenant(), name, entry.created(), entry.actor());
+                new CatalogEntry(
+                        entry.id(),
+                        entry.tenant(),
+                        name,
+                        entry.created(),
+                        entry.actor(),
+                        entry.hidden());
         encode(named).update(tx, graphKey(entry.id()));
+        noteHidden(tx, named);
         return named;
     }
 
@@ -584,6 +611,7 @@ public final class Graphs {
                 .with("name", entry.name())
                 .with("actor", entry.actor())
                 .with("created", entry.created())
+                .with(HiddenMarks.FIELD, entry.hidden().isEmpty() ? null : entry.hidden())
                 .with(REMOVED, null)
                 .with(CELL, null);
     }
@@ -595,7 +623,8 @@ public final class Graphs {
                 row.string("tenant"),
                 row.string("name"),
                 row.stamp("created"),
-                row.string("actor"));
+                row.string("actor"),
+                row.strings(HiddenMarks.FIELD));
     }
 
     /**

@@ -1,6 +1,5 @@
 package dev.hedgerow.graph;
 
-import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.archive.StagedDump;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.ErasedRows;
@@ -30,7 +29,15 @@ public final class UnlistedGraphs {
         GraphId id = dump.rows.id();
         ((StagedDump) dump.rows)
                 .publishUnlisted(created ->
-                        Graphs.encode(new CatalogEntry(id, tenant, name, created, actor)).tuple());
+                        Graphs.encode(
+                                        new CatalogEntry(
+                                                id,
+                                                tenant,
+                                                name,
+                                                created,
+                                                actor,
+                                                dump.rows.hidden()))
+                                .tuple());
     }
 
     /** Reverts a branch of an unlisted dump, like {@link Graph#revertTo}, even a protected one. */

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hedgerow.graph.EntityKey.NodeKey;
-import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.Graphs.CreateGraph;
 import dev.hedgerow.harness.AlsoReplicated;
 import dev.hedgerow.kernel.CommitTimestamp;

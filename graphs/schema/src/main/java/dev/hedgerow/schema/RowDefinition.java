@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The properties and rules of a node or relationship type. It is created once with its schema. */
 public final class RowDefinition {
@@ -66,7 +67,26 @@ public final class RowDefinition {
      * @param replaces the number of the property in that version; 0 for a new property
      * @param expression in Cypher, over the properties of that version; empty for a cast
      */
-    public record Conversion(int from, int replaces, Optional<String> expression) {}
+    public record Conversion(int from, int replaces, Optional<String> expression) {
+        /**
+         * The numbers of the properties that it reads or replaces.
+         *
+         * @param owner the type in the version {@code from}
+         */
+        public List<Integer> inputs(
+                EntityType owner, Property result, Schemas.Expressions expressions) {
+            return Stream.concat(
+                            Stream.of(replaces).filter(number -> number != 0),
+                            expression.stream()
+                                    .flatMap(text ->
+                                            expressions
+                                                    .compile(text, owner, result)
+                                                    .inputs()
+                                                    .stream())
+                                    .map(Property::number))
+                    .toList();
+        }
+    }
 
     /** A definition without converted properties. */
     public RowDefinition(

@@ -7,16 +7,29 @@ import java.util.List;
  *
  * @param labels an entity needs one of these labels or relationship types
  * @param isDeclared false for a search without an index, which gets no files and no HNSW graph
+ * @param hidden the values that count as absent, each as {@code LABEL.property} or {@code
+ *     *.property}
  */
 public record IndexDefinition(
         boolean isOfNodes,
         List<String> labels,
         List<String> properties,
         Content content,
-        boolean isDeclared) {
+        boolean isDeclared,
+        List<String> hidden) {
     public IndexDefinition {
         labels = labels.stream().sorted().distinct().toList();
         properties = List.copyOf(properties);
+    }
+
+    /** A definition that hides nothing. */
+    public IndexDefinition(
+            boolean isOfNodes,
+            List<String> labels,
+            List<String> properties,
+            Content content,
+            boolean isDeclared) {
+        this(isOfNodes, labels, properties, content, isDeclared, List.of());
     }
 
     /** How the values are indexed. */

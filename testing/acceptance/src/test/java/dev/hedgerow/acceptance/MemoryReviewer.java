@@ -44,7 +44,8 @@ record MemoryReviewer(HedgerowClient client) {
                                 Optional.empty(),
                                 Optional.empty(),
                                 Optional.of(GRAPH),
-                                scope))
+                                scope,
+                                Optional.empty()))
                 .token()
                 .orElseThrow();
     }

@@ -84,6 +84,9 @@ public final class EraseCommand {
                                                 + String.join(", ", each.properties()),
                                 TextFormat.count(each.versions())));
         session.table(rows, "No row was found.");
+        if (plan.rows().isEmpty()) {
+            return;
+        }
         session.print("Relationships that go: " + TextFormat.count(plan.relationships()));
         Table places = Table.of("WOULD REMAIN", "IN");
         for (Graph.Occurrence each : plan.occurrences()) {
@@ -94,7 +97,11 @@ public final class EraseCommand {
                         "%,d more places".formatted(each.count() - each.places().size()));
             }
         }
-        session.table(places, "Their strings occur nowhere else.");
+        session.table(places, "Their strings would remain nowhere.");
+        if (!plan.occurrences().isEmpty()) {
+            session.print(
+                    "To erase those too, return their rows from the query. Anonymise a row that must stay first, and return it with 'earlier'.");
+        }
         plan.notes().forEach(each -> session.print("Note: " + TextFormat.plain(each)));
     }
 

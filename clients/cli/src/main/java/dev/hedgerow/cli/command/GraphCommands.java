@@ -1,9 +1,11 @@
 package dev.hedgerow.cli.command;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.hedgerow.api.AccessEndpoints;
 import dev.hedgerow.api.ArchiveEndpoints;
 import dev.hedgerow.api.Graph;
 import dev.hedgerow.api.History;
+import dev.hedgerow.api.OfGraph;
 import dev.hedgerow.api.Operation;
 import dev.hedgerow.api.Release.Freshness;
 import dev.hedgerow.api.Schema;
@@ -21,8 +23,10 @@ import dev.hedgerow.cli.terminal.CellFormat;
 import dev.hedgerow.cli.terminal.ProgressBar;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.TextFormat;
+import dev.hedgerow.client.ClientException;
 import dev.hedgerow.client.Export;
 import dev.hedgerow.kernel.Platform;
+import dev.hedgerow.kernel.Reason;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
@@ -178,14 +182,35 @@ public final class GraphCommands implements PlainCommand.Group {
         if (graph.hibernated()) {
             return session.answer(graph, _ -> session.table(table(List.of(graph)), ""));
         }
-        var shown = new Shown(graph, session.server().graphs().storage(graph.id()));
-        return session.answer(shown, _ -> print(graph, shown.storage()));
+        List<String> hidden =
+                session.server()
+                        .call(AccessEndpoints.SHOW_HIDDEN_PROPERTIES, new OfGraph(graph.id()))
+                        .properties();
+        var shown =
+                new Shown(graph, storage(graph), Optional.of(hidden).filter(all -> !all.isEmpty()));
+        return session.answer(shown, this::print);
+    }
+
+    /** Empty for a caller who may not read hidden properties, whose sizes it includes. */
+    private Optional<Graph.Storage> storage(Graph graph) {
+        try {
+            return Optional.of(session.server().graphs().storage(graph.id()));
+        } catch (ClientException e) {
+            return Reason.MASKED
+                    .in(e.context())
+                    .map(_ -> Optional.<Graph.Storage>empty())
+                    .orElseThrow(() -> e);
+        }
     }
 
     /** The JSON of {@code graph show}. */
-    record Shown(@JsonUnwrapped Graph graph, Graph.Storage storage) {}
+    record Shown(
+            @JsonUnwrapped Graph graph,
+            Optional<Graph.Storage> storage,
+            Optional<List<String>> hidden) {}
 
-    private void print(Graph graph, Graph.Storage storage) {
+    private void print(Shown shown) {
+        Graph graph = shown.graph();
         Table table = Table.of("GRAPH", graph.name());
         table.row("id", graph.id());
         table.row("tenant", graph.tenant());
@@ -194,10 +219,14 @@ public final class GraphCommands implements PlainCommand.Group {
         table.row("head", graph.branch() + " at " + graph.commit());
         table.row("holds", CellFormat.totals(graph.counts()));
         table.row("freshness", graph.freshness().map(GraphCommands::freshness).orElse(""));
-        table.row("retention", retention(storage));
-        table.row("state", TextFormat.bytes(storage.stateBytes()));
-        table.row("history", TextFormat.bytes(storage.historyBytes()));
-        table.row("on disk", "about " + TextFormat.bytes(storage.diskBytes()));
+        shown.hidden().ifPresent(all -> table.row("hidden", String.join(", ", all)));
+        shown.storage()
+                .ifPresent(storage -> {
+                    table.row("retention", retention(storage));
+                    table.row("state", TextFormat.bytes(storage.stateBytes()));
+                    table.row("history", TextFormat.bytes(storage.historyBytes()));
+                    table.row("on disk", "about " + TextFormat.bytes(storage.diskBytes()));
+                });
         graph.lastOperation().ifPresent(o -> table.row("last operation", describe(o)));
         table.print(session.terminal());
     }

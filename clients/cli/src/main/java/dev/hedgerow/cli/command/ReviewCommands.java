@@ -182,10 +182,27 @@ public final class ReviewCommands implements PlainCommand.Group {
             effect.violations().forEach(each -> session.print(each.problem()));
             return;
         }
-        Review.Conflicts conflicts = graph.reviewConflicts(id, Optional.empty());
         var changes = new ReviewChangeList(session, review, Optional.empty());
         ChangeView.Groups groups =
                 changes.first(Optional.of(effect.intoCommit()), review.standing());
+        if (effect.masked().isPresent()) {
+            changes.printWithRest(groups);
+            printChecks(effect);
+            effect.objection().ifPresent(session::print);
+        } else {
+            printMerge(graph, review, groups, since, advises);
+        }
+    }
+
+    private void printMerge(
+            GraphClient graph,
+            Review review,
+            ChangeView.Groups groups,
+            Optional<String> since,
+            boolean advises) {
+        Review.Effect effect = review.effect().orElseThrow();
+        Review.Conflicts conflicts = graph.reviewConflicts(review.id(), Optional.empty());
+        var changes = new ReviewChangeList(session, review, Optional.empty());
         boolean isMemory = review.standing() || ReviewChangeList.hasEntries(groups);
         List<History.Conflict> rivals =
                 ReviewChangeList.open(effect, conflicts)

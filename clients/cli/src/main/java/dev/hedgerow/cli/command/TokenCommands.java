@@ -67,6 +67,7 @@ public final class TokenCommands implements PlainCommand.Group {
             @Option(names = "--query", paramLabel = "NAME") @Nullable List<String> queries,
             @Option(names = "--valid", paramLabel = "DURATION") Optional<String> valid,
             @Option(names = "--ownerless") boolean ownerless,
+            @Option(names = "--unmask") boolean unmask,
             @Mixin MemoryOptions memory) {
         var requested =
                 new Token.CreateToken(
@@ -78,7 +79,8 @@ public final class TokenCommands implements PlainCommand.Group {
                         valid.map(text -> OptionUnits.duration(text).toSeconds()),
                         Optional.of(true).filter(_ -> ownerless),
                         memory.graph,
-                        memory.scope);
+                        memory.scope,
+                        Optional.of(true).filter(_ -> unmask));
         return session.answer(
                 session.server().call(AccessEndpoints.CREATE_TOKEN, requested), this::print);
     }
@@ -168,6 +170,7 @@ public final class TokenCommands implements PlainCommand.Group {
                         token.queries(),
                         token.memoryOnly(),
                         token.scope())
+                + token.unmask().map(_ -> ", with hidden properties").orElse("")
                 + (token.name().startsWith(token.issuer() + " via ")
                         ? ", within the grants of its owner"
                         : "");

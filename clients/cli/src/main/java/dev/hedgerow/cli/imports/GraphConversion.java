@@ -1,5 +1,8 @@
 package dev.hedgerow.cli.imports;
 
+import dev.hedgerow.api.AccessEndpoints;
+import dev.hedgerow.api.HiddenProperties;
+import dev.hedgerow.api.OfGraph;
 import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.cli.session.GraphAddress;
 import dev.hedgerow.cli.session.Session;
@@ -44,9 +47,11 @@ public final class GraphConversion {
 
     private final Session session;
     private final GraphClient source;
+    private final String original;
     private final String commit;
     private final Schema open;
     private final List<LabelRule> rules;
+    private final List<String> hidden;
     private final Map<String, ProposedType> nodes = new TreeMap<>();
     private final Map<List<String>, ProposedType> edges =
             new TreeMap<>(Comparator.comparing(List::toString));
@@ -75,9 +80,14 @@ public final class GraphConversion {
                     "The graph %s already has a schema: change it with 'hedgerow schema apply'"
                             .formatted(found.graph()));
         }
+        original = found.graph();
         commit = found.commit();
         open = Schemas.parse(found.graph(), found.text());
         rules = open.labelRules();
+        this.hidden =
+                session.server()
+                        .call(AccessEndpoints.SHOW_HIDDEN_PROPERTIES, new OfGraph(original))
+                        .properties();
     }
 
     /**
@@ -92,6 +102,7 @@ public final class GraphConversion {
             if (!isPreview) {
                 write(Schemas.parse(name, text), rows, bar);
                 session.server().graphs().create(name, text);
+                hide(name, Schemas.parse(name, text));
                 written = Optional.of(rows.fill(session, name, "convert " + commit, bar, () -> {}));
             }
         }
@@ -112,19 +123,44 @@ public final class GraphConversion {
                 });
     }
 
+    /** Gives the copy the marks of the original, before it has rows. */
+    private void hide(String name, Schema typed) {
+        List<String> marks =
+                hidden.stream()
+                        .filter(mark ->
+                                Stream.<EntityType>concat(
+                                                typed.nodes().stream(), typed.edges().stream())
+                                        .anyMatch(type ->
+                                                type.property(mark.substring(mark.indexOf('.') + 1))
+                                                        .isPresent()))
+                        .toList();
+        if (!marks.isEmpty()) {
+            var change =
+                    new HiddenProperties.Change(
+                            Optional.of(marks), Optional.empty(), Optional.empty());
+            var _ =
+                    session.server()
+                            .call(
+                                    AccessEndpoints.HIDE_PROPERTIES,
+                                    new AccessEndpoints.HideRequest(name, change));
+        }
+    }
+
     private String propose(ProgressBar bar) {
         var last = new ArrayList<Object>();
         read(
                 bar,
                 node -> {
                     nodes.computeIfAbsent(
-                                    node.type(), label -> new ProposedType(label, true, rules))
+                                    node.type(),
+                                    label -> new ProposedType(label, true, rules, hidden))
                             .add(node);
                     ends.put(node.id(), new End(node.type().intern(), ""));
                 },
                 (edge, ids) -> {
                     List<String> pair = pair(edge, ids);
-                    edges.computeIfAbsent(pair, _ -> new ProposedType(edge.type(), false, rules))
+                    edges.computeIfAbsent(
+                                    pair, _ -> new ProposedType(edge.type(), false, rules, hidden))
                             .add(edge);
                     // an export has parallel relationships in a row
                     if (last.equals(List.of(edge.type(), ids))) {

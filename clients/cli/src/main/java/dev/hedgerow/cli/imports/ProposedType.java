@@ -35,6 +35,7 @@ final class ProposedType {
     private final String label;
     private final boolean isNode;
     private final List<LabelRule> rules;
+    private final List<String> hidden;
 
     /** For each property, its types. */
     private final Map<String, Map<String, Use>> properties = new TreeMap<>();
@@ -47,8 +48,10 @@ final class ProposedType {
 
     /**
      * @param rules of the open graph
+     * @param hidden its marks
      */
-    ProposedType(String label, boolean isNode, List<LabelRule> rules) {
+    ProposedType(String label, boolean isNode, List<LabelRule> rules, List<String> hidden) {
+        this.hidden = hidden;
         this.label = label;
         this.isNode = isNode;
         this.rules =
@@ -116,12 +119,13 @@ final class ProposedType {
         return type(property).matches("String|Bool|I64|Date|DateTime");
     }
 
-    /** A unique property that all nodes have. */
+    /** A unique property that all nodes have, and that is not hidden. */
     private Optional<String> naturalKey() {
         return rules.stream()
                 .filter(rule -> isNode && rule.kind().isUnique() && rule.properties().size() == 1)
                 .map(rule -> rule.properties().getFirst())
                 .filter(property -> isRequired(property) && canBeKey(property))
+                .filter(property -> !hidden.contains("*." + property))
                 .findFirst();
     }
 

@@ -34,7 +34,10 @@ public final class HelpLayout {
                             "branch diff merge review check log blame revert tag",
                             "cherry-pick rule release history"),
                     new Section("Automation", "", "schedule webhook"),
-                    new Section("Agents and access", "mcp memory console token auth", "audit"),
+                    new Section(
+                            "Agents and access",
+                            "mcp memory console token auth",
+                            "hide unhide audit"),
                     new Section("DynamoDB API", "", "table"),
                     new Section("Servers", "", "doctor config operation cluster tenant"),
                     new Section(

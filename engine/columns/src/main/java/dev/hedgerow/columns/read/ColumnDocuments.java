@@ -20,13 +20,23 @@ public abstract class ColumnDocuments implements Documents {
     protected ColumnDocuments(IndexDefinition index, GraphData graph) {
         this.index = index;
         this.graph = graph;
-        readers =
-                index.properties().stream()
-                        .map(name ->
-                                index.isOfNodes()
-                                        ? graph.nodeProperty(name)
-                                        : graph.relationshipProperty(name))
-                        .toList();
+        readers = index.properties().stream().map(name -> reader(index, graph, name)).toList();
+    }
+
+    private static GraphData.PropertyReader reader(
+            IndexDefinition index, GraphData graph, String name) {
+        var reader =
+                index.isOfNodes() ? graph.nodeProperty(name) : graph.relationshipProperty(name);
+        return index.hidden().isEmpty()
+                ? reader
+                : entity -> isHidden(index, graph, entity, name) ? null : reader.get(entity);
+    }
+
+    private static boolean isHidden(
+            IndexDefinition index, GraphData graph, long entity, String name) {
+        Set<String> labels = index.isOfNodes() ? graph.labels(entity) : Set.of(graph.type(entity));
+        return index.hidden().contains("*." + name)
+                || labels.stream().anyMatch(label -> index.hidden().contains(label + "." + name));
     }
 
     /** Whether an index covers entities with these labels, or this single type. */
@@ -71,7 +81,7 @@ public abstract class ColumnDocuments implements Documents {
     @Override
     public final float @Nullable [] vector(long entity) {
         Object own = readers.getFirst().get(entity);
-        Object value = own == null ? computed(entity) : own;
+        Object value = own == null && index.hidden().isEmpty() ? computed(entity) : own;
         return value instanceof FloatList floats
                 ? floats.toFloats()
                 : VectorValue.coordinates(value);

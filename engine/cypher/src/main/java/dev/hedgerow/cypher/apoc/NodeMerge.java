@@ -100,6 +100,7 @@ final class NodeMerge {
             Set<String> labels = new LinkedHashSet<>(other.labels());
             Map<String, @Nullable Object> properties =
                     merged(first.properties(), other.properties(), OVERWRITE);
+            call.graph().requireWhole(true, other.number());
             writer.deleteNode(other.number());
             writer.addLabels(first.number(), labels);
             PropertyMaps.set(call.execution(), first, properties, false);
@@ -116,6 +117,7 @@ final class NodeMerge {
         NodeValue target = relationship.target().equals(from) ? to : relationship.target();
         String type = relationship.type();
         Map<String, Object> properties = new LinkedHashMap<>(relationship.properties());
+        call.graph().requireWhole(false, relationship.number());
         writer.deleteRelationship(relationship.number());
         if (producesLoops || !source.equals(target)) {
             writer.createRelationship(type, source.number(), target.number(), properties);
@@ -141,6 +143,7 @@ final class NodeMerge {
     private void absorb(RelationshipValue kept, RelationshipValue other) {
         Map<String, @Nullable Object> properties =
                 merged(kept.properties(), other.properties(), COMBINE);
+        call.graph().requireWhole(false, other.number());
         writer.deleteRelationship(other.number());
         PropertyMaps.set(call.execution(), kept, properties, false);
     }

@@ -92,6 +92,7 @@ final class Refactorings {
             long to = target.apply(old).number();
             Map<String, Object> properties = new LinkedHashMap<>(old.properties());
             CountedWriter writer = call.execution().writer();
+            call.graph().requireWhole(false, old.number());
             writer.deleteRelationship(old.number());
             call.emit(
                     id,

@@ -47,7 +47,7 @@ public interface Access {
     Optional<String> commitKey();
 
     /** The caller is still known, and the graph is there for it, at the reader's timestamp. */
-    void checkRead(Reader reader, GraphId graph);
+    void checkRead(Reader reader, Graph graph);
 
     void checkCommit(GraphId graph, String branch);
 
@@ -57,7 +57,12 @@ public interface Access {
      *
      * @param name of the procedure, or {@link Command#title}
      */
-    default void checkCall(String name) {}
+    default void checkCall(Graph graph, String name) {}
+
+    /** Whether the graph has hidden properties that the caller may not read. */
+    default boolean isMasked(Graph graph) {
+        return false;
+    }
 
     /** What can have changed since {@link #checkCommit}, in the transaction of the commit. */
     void confirmCommit(Transaction tx, Graph graph, String branch);

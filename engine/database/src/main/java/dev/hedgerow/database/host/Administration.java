@@ -3,7 +3,7 @@ package dev.hedgerow.database.host;
 import dev.hedgerow.cypher.Dbms;
 import dev.hedgerow.cypher.ProjectionCatalog;
 import dev.hedgerow.cypher.SchemaRule.Command;
-import dev.hedgerow.graph.Graph.CatalogEntry;
+import dev.hedgerow.graph.CatalogEntry;
 import dev.hedgerow.graph.ViewAddress;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +29,12 @@ record Administration(
 
     @Override
     public void checkCall(String procedure) {
-        call.access().checkCall(procedure);
+        call.access().checkCall(call.graph(), procedure);
+    }
+
+    @Override
+    public boolean isMasked() {
+        return call.access().isMasked(call.graph());
     }
 
     @Override
@@ -101,6 +106,11 @@ record Administration(
             @Override
             public void checkCall(String procedure) {
                 Administration.this.checkCall(procedure);
+            }
+
+            @Override
+            public boolean isMasked() {
+                return Administration.this.isMasked();
             }
 
             @Override

@@ -1,8 +1,8 @@
 package dev.hedgerow.database.host;
 
+import dev.hedgerow.graph.CatalogEntry;
 import dev.hedgerow.graph.CommitPolicy;
 import dev.hedgerow.graph.Graph;
-import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;

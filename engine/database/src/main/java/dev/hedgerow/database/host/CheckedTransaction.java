@@ -356,7 +356,7 @@ public final class CheckedTransaction implements AutoCloseable {
                                     + " branch. Use the dedicated route or tool, such as start_branch, merge or revert")
                             .formatted(command.title()));
         }
-        access.checkCall(command.title());
+        access.checkCall(graph, command.title());
         // The body of a request can have been held back until its token has ended.
         requireAlive();
     }

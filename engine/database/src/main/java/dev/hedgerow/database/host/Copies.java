@@ -1,8 +1,8 @@
 package dev.hedgerow.database.host;
 
 import dev.hedgerow.database.ErasureReport.Copy;
+import dev.hedgerow.graph.CatalogEntry;
 import dev.hedgerow.graph.DeletedGraphs;
-import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.GraphId;

@@ -49,7 +49,7 @@ public final class Dependencies {
 
         long read = epoch.get();
         try (var now = engine.store().snapshot()) {
-            access.checkRead(now, graph.id());
+            access.checkRead(now, graph);
             if (Graphs.epoch(now, graph.id()) > read) {
                 throw conflict(
                         "An erasure has changed the graph '%s'".formatted(graph.entry().name()));

@@ -2,12 +2,12 @@ package dev.hedgerow.database.host;
 
 import dev.hedgerow.database.ErasureReport;
 import dev.hedgerow.database.ErasureReport.Copy;
+import dev.hedgerow.graph.CatalogEntry;
 import dev.hedgerow.graph.ClonedGraphs;
 import dev.hedgerow.graph.DeletedGraphs;
 import dev.hedgerow.graph.Erasure;
 import dev.hedgerow.graph.ErasurePreview;
 import dev.hedgerow.graph.Graph;
-import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.RowSelection;
 import dev.hedgerow.kernel.CommitTimestamp;

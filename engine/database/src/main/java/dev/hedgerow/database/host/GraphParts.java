@@ -1,7 +1,7 @@
 package dev.hedgerow.database.host;
 
+import dev.hedgerow.graph.CatalogEntry;
 import dev.hedgerow.graph.Erasure;
-import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;

@@ -7,10 +7,11 @@ import dev.hedgerow.cells.Placement;
 import dev.hedgerow.database.ErasureReport.Copy;
 import dev.hedgerow.database.host.GraphPart.Omission;
 import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.CatalogEntry;
 import dev.hedgerow.graph.CommitPolicy;
 import dev.hedgerow.graph.DeletedGraphs;
 import dev.hedgerow.graph.Graph;
-import dev.hedgerow.graph.Graph.CatalogEntry;
+import dev.hedgerow.graph.GraphMarks;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.UnlistedGraphs;
 import dev.hedgerow.kernel.CommitTimestamp;
@@ -172,6 +173,13 @@ public final class GraphReplacement {
                             "The backup lacks the protected branches %s: create and protect them again"
                                     .formatted(String.join(", ", missing))));
         }
+        // An old backup must not reveal what was hidden since.
+        var _ =
+                restored.hiding(
+                        List.copyOf(
+                                new GraphMarks(engine.graphs())
+                                        .resolve(tx, graph.id(), graph.hidden())
+                                        .marks()));
         engine.parts().all().forEach(part -> omitted.addAll(part.replaced(tx, graph, successor)));
         if (engine.operations().inFlight(tx, Target.shared("graph", graph.id().value()))) {
             omitted.add(

@@ -1,6 +1,7 @@
 package dev.hedgerow.database.host;
 
 import dev.hedgerow.columns.GraphVersion;
+import dev.hedgerow.cypher.Dbms;
 import dev.hedgerow.cypher.NodeValue;
 import dev.hedgerow.cypher.RelationshipValue;
 import dev.hedgerow.database.host.RowSearch.Hit;
@@ -15,6 +16,7 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.query.Queries;
 import dev.hedgerow.query.QueryAnswer;
 import dev.hedgerow.query.QueryRequest;
+import dev.hedgerow.schema.HiddenProperties;
 import dev.hedgerow.schema.Schema;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -88,6 +91,7 @@ public final class HybridSearch {
 
     /**
      * @param owner the token that the query counts against
+     * @param hidden what the caller may not read now
      * @throws HedgerowException INVALID_REQUEST if there is nothing to search; those of a query,
      *     and of an embedding model
      */
@@ -96,17 +100,27 @@ public final class HybridSearch {
             Graph graph,
             ViewAddress requested,
             RankRequest request,
-            String owner) {
+            String owner,
+            Supplier<HiddenProperties> hidden) {
         ViewAddress at =
                 request.waitsForVectors()
                         ? queries.awaitVectors(graph, requested, request.timeout(), true)
                         : requested;
         SearchPlan plan;
+        HiddenProperties known;
         try (GraphView view = queries.releases().view(graph, at)) {
-            plan = new SearchPlan(view.schema(), request, queries::hasModel);
+            known = hidden.get();
+            plan = new SearchPlan(known.mask(view.schema()), request, queries::hasModel);
         }
         if (plan.needsScan()) {
-            plan.add(queries.inspect(graph, at, owner, request.timeout(), plan::scan));
+            plan.add(
+                    queries.inspect(
+                            graph,
+                            at,
+                            owner,
+                            request.timeout(),
+                            (version, account) ->
+                                    plan.scan(version.masked(hidden.get()), account)));
         }
         plan.embed((model, timeout) -> queries.embed(request.text(), model, owner, timeout));
         var query =
@@ -115,19 +129,12 @@ public final class HybridSearch {
                         parameters(plan, request),
                         Optional.empty(),
                         QueryRequest.Limits.INTERACTIVE.withTimeout(request.timeout()));
-        QueryAnswer answer;
-        try {
-            answer = queries.run(graph, at, query.chargedTo(owner));
-        } catch (HedgerowException e) {
-            // the caller has written no Cypher, so a position in it would mean nothing
-            throw e.failure() != Failure.CYPHER_INVALID
-                    ? e
-                    : HedgerowException.causedBy(
-                            e,
-                            Failure.INVALID_REQUEST,
-                            String.valueOf(e.getMessage())
-                                    .replaceFirst("^\\d+:\\d+: (hedgerow\\S+: )?", ""));
-        }
+        QueryAnswer answer =
+                answer(
+                        queries,
+                        graph,
+                        at,
+                        query.chargedTo(owner).from(known.isEmpty() ? Dbms.NONE : Dbms.MASKED));
         var warnings = new ArrayList<>(plan.warnings());
         if (answer.truncated()) {
             warnings.add("Further hits were left out, because the result is too large.");
@@ -142,6 +149,22 @@ public final class HybridSearch {
                         .mapToLong(GraphVersion.MissingVectors::rows)
                         .sum(),
                 warnings);
+    }
+
+    private static QueryAnswer answer(
+            Queries queries, Graph graph, ViewAddress at, QueryRequest query) {
+        try {
+            return queries.run(graph, at, query);
+        } catch (HedgerowException e) {
+            // the caller has written no Cypher, so a position in it would mean nothing
+            throw e.failure() != Failure.CYPHER_INVALID
+                    ? e
+                    : HedgerowException.causedBy(
+                            e,
+                            Failure.INVALID_REQUEST,
+                            String.valueOf(e.getMessage())
+                                    .replaceFirst("^\\d+:\\d+: (hedgerow\\S+: )?", ""));
+        }
     }
 
     private static Map<String, @Nullable Object> parameters(SearchPlan plan, RankRequest request) {

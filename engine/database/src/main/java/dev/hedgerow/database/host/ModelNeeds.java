@@ -1,7 +1,7 @@
 package dev.hedgerow.database.host;
 
 import dev.hedgerow.graph.Branch;
-import dev.hedgerow.graph.Graph.CatalogEntry;
+import dev.hedgerow.graph.CatalogEntry;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.query.Queries;
 import dev.hedgerow.store.Reader;

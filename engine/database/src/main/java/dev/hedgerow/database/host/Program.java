@@ -8,9 +8,9 @@ import dev.hedgerow.cells.Requirements;
 import dev.hedgerow.cypher.Dbms;
 import dev.hedgerow.database.DatabaseOptions;
 import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.CatalogEntry;
 import dev.hedgerow.graph.CreateBranch;
 import dev.hedgerow.graph.Graph;
-import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.Clock;
@@ -222,9 +222,9 @@ public final class Program implements Access, Dbms.Catalog, AutoCloseable {
     }
 
     @Override
-    public void checkRead(Reader reader, GraphId graph) {
+    public void checkRead(Reader reader, Graph graph) {
         requireOpen();
-        var _ = engine.graphs().entry(reader, graph);
+        var _ = engine.graphs().entry(reader, graph.id());
     }
 
     @Override

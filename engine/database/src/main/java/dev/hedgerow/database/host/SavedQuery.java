@@ -55,6 +55,12 @@ public record SavedQuery(
                 .in(language);
     }
 
+    /** The same query, which runs without hidden properties whoever runs it. */
+    public SavedQuery masked() {
+        String marked = text.endsWith(QueryRequest.MASKED) ? text : text + QueryRequest.MASKED;
+        return new SavedQuery(name, kind, language, marked, parameters, description, commit);
+    }
+
     /** Only what a caller needs to run it. */
     public SavedQuery signature() {
         var defaults = new LinkedHashMap<String, @Nullable Object>(parameters.values());

@@ -154,6 +154,7 @@ final class VersionCommand {
 
     private Map<String, Object> preview(MergeRequest request) {
         allowOnly("into", "ifFrom", "dryRun");
+        versions.checkPreview();
         var page =
                 new MergePreview.Page(
                         Commit.Difference.Selection.first(0),

@@ -17,6 +17,9 @@ public interface VersionControl {
     /** Refuses a caller who may only run stored queries. */
     void checkRead();
 
+    /** Refuses a caller who may not see the conflicts of a merge. */
+    default void checkPreview() {}
+
     /** The next page of the reviews, newest first; empty at the end. */
     List<Dbms.Review> reviews(Optional<String> before);
 

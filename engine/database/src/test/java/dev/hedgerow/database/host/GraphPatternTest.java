@@ -2,7 +2,7 @@ package dev.hedgerow.database.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hedgerow.graph.Graph.CatalogEntry;
+import dev.hedgerow.graph.CatalogEntry;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.Graphs.CreateGraph;
 import dev.hedgerow.kernel.Environment;

@@ -228,6 +228,11 @@ final class ObservedGraph implements GraphData {
     }
 
     @Override
+    public void requireWhole(boolean isNode, long entity) {
+        graph.requireWhole(isNode, entity);
+    }
+
+    @Override
     public GraphVocabulary vocabulary() {
         return graph.vocabulary();
     }

@@ -30,6 +30,7 @@ import dev.hedgerow.query.admission.WriteTurns;
 import dev.hedgerow.query.admission.WriteTurns.WaitLimit;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -81,6 +82,8 @@ public final class Workspace implements AutoCloseable {
     private UniqueClaims claims;
     private @Nullable GraphVersion version;
     private Runnable releaseVersion = () -> {};
+    private @Nullable GraphVersion masked;
+    private final Set<String> deletedTypes = new HashSet<>();
 
     /**
      * The locks that a statement did not get during its turn. It waits for them before the next.
@@ -144,6 +147,21 @@ public final class Workspace implements AutoCloseable {
         this.memory = shared.scheduler().lease(job);
         this.holder = job.holder();
         this.locks = shared.locks().open(this.branch, job);
+    }
+
+    /** Takes the version that a statement sees, which can lack hidden properties. */
+    public void showFailuresAs(GraphVersion visible) {
+        masked = visible.hidden().isEmpty() ? null : visible;
+    }
+
+    /** A failure of a statement or commit, without the values that its caller may not read. */
+    public HedgerowException shown(HedgerowException failure) {
+        return masked == null ? failure : masked.masked(failure);
+    }
+
+    /** See {@code GraphVersion.masked}, which adds to it. */
+    public Set<String> deletedTypes() {
+        return deletedTypes;
     }
 
     public boolean isSerializable() {

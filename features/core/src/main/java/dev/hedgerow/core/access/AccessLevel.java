@@ -24,7 +24,7 @@ public enum AccessLevel {
     /** The lowest one that includes a privilege. */
     static AccessLevel of(Privilege needed) {
         return switch (needed) {
-            case RUN, READ -> READ;
+            case RUN, READ, UNMASK -> READ;
             case ADMINISTER -> ADMINISTER;
             default -> WRITE;
         };

@@ -55,6 +55,7 @@ public record AccessToken(
      *     nothing else
      * @param memoryOnly whether it can only use its one graph as a memory
      * @param memoryScope the scope of that memory to which it is bound
+     * @param unmasks whether it reads hidden properties
      */
     public record Scope(
             Optional<NavigableSet<GraphId>> graphs,
@@ -62,7 +63,8 @@ public record AccessToken(
             Optional<String> branches,
             Optional<NavigableSet<String>> queries,
             boolean memoryOnly,
-            Optional<String> memoryScope) {
+            Optional<String> memoryScope,
+            boolean unmasks) {
         /** The maximum number of graphs in the scope of one token. */
         public static final int GRAPHS_MAX = 100;
 
@@ -74,7 +76,8 @@ public record AccessToken(
                         Optional.empty(),
                         Optional.empty(),
                         false,
-                        Optional.empty());
+                        Optional.empty(),
+                        false);
     }
 
     /** The first token of a tenant. */
@@ -128,6 +131,9 @@ public record AccessToken(
             parts.add("only as a memory");
         }
         scope.memoryScope().ifPresent(each -> parts.add("scope " + Digests.ofScope(each)));
+        if (scope.unmasks()) {
+            parts.add("with hidden properties");
+        }
         return String.join(", ", parts);
     }
 
@@ -144,6 +150,9 @@ public record AccessToken(
     Grant grant() {
         var privileges = EnumSet.copyOf(right.privileges());
         scope.queries().ifPresent(_ -> privileges.add(Privilege.RUN));
+        if (scope.unmasks()) {
+            privileges.add(Privilege.UNMASK);
+        }
         if (owner.isPresent() || scope.branches().isPresent()) {
             privileges.remove(Privilege.APPROVE);
         }
@@ -190,6 +199,7 @@ public record AccessToken(
                 .with("queries", scope.queries())
                 .withFlag("memoryOnly", scope.memoryOnly())
                 .with("memoryScope", scope.memoryScope())
+                .withFlag("unmasks", scope.unmasks())
                 .with("ownerKind", owner.map(Owner::kind))
                 .with("ownerId", owner.map(Owner::id))
                 .with("ownerName", owner.map(Owner::name))
@@ -224,7 +234,8 @@ public record AccessToken(
                         row.find("branches", String.class),
                         row.findStrings("queries").map(TreeSet::new),
                         row.flag("memoryOnly"),
-                        row.find("memoryScope", String.class));
+                        row.find("memoryScope", String.class),
+                        row.flag("unmasks"));
         Optional<Owner> owner =
                 row.find("ownerId", String.class)
                         .map(id ->

@@ -209,27 +209,7 @@ public final class AccessTokens {
                                 .formatted(token.id(), token.expires().orElseThrow()),
                         isJwt(secret));
             }
-            boolean isOwned = token.owner().isPresent();
-            return new Principal(
-                    FairShare.account(
-                            token.tenant(),
-                            token.owner().map(AccessToken.Owner::id).orElse(token.account())),
-                    token.actor(),
-                    token.tenant(),
-                    grants(rows::get, token),
-                    isOwned && token.kind() != Principal.Kind.PERSON
-                            ? Optional.of(token.grant())
-                            : Optional.empty(),
-                    Optional.empty(),
-                    new Principal.Credential(
-                            token.kind(),
-                            token.id(),
-                            token.account(),
-                            HexFormat.of().formatHex(hash),
-                            token.owner().map(AccessToken.Owner::id),
-                            address,
-                            token.scope().memoryOnly(),
-                            token.scope().memoryScope()));
+            return principal(token, HexFormat.of().formatHex(hash), address);
         } catch (HedgerowException e) {
             if (e.failure() == Failure.UNAUTHENTICATED) {
                 audit.count(
@@ -314,6 +294,35 @@ public final class AccessTokens {
                                     name,
                                     user.groupsAt(environment.clock().instant()));
                 });
+    }
+
+    private Principal principal(AccessToken token, String hash, String address) {
+        boolean isOwned = token.owner().isPresent();
+        return new Principal(
+                FairShare.account(
+                        token.tenant(),
+                        token.owner().map(AccessToken.Owner::id).orElse(token.account())),
+                token.actor(),
+                token.tenant(),
+                grants(rows::get, token),
+                isOwned && token.kind() != Principal.Kind.PERSON
+                        ? Optional.of(token.grant())
+                        : Optional.empty(),
+                Optional.empty(),
+                new Principal.Credential(
+                        token.kind(),
+                        token.id(),
+                        token.account(),
+                        hash,
+                        token.owner().map(AccessToken.Owner::id),
+                        address,
+                        token.scope().memoryOnly(),
+                        token.scope().memoryScope()));
+    }
+
+    /** The holder of a token, to ask what it may do; empty if the token has expired. */
+    public Optional<Principal> standIn(AccessToken token) {
+        return hasExpired(token) ? Optional.empty() : Optional.of(principal(token, "", ""));
     }
 
     /** A user with the grants of now, to ask what that user may do; empty if there is none. */

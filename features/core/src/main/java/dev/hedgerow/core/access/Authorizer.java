@@ -5,8 +5,9 @@ import dev.hedgerow.core.catalog.GraphCreation;
 import dev.hedgerow.core.catalog.GraphSettings;
 import dev.hedgerow.core.catalog.GraphSizes;
 import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.CatalogEntry;
 import dev.hedgerow.graph.Graph;
-import dev.hedgerow.graph.Graph.CatalogEntry;
+import dev.hedgerow.graph.GraphMarks;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.UsageCounters;
 import dev.hedgerow.kernel.Failure;
@@ -15,6 +16,7 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Reason;
 import dev.hedgerow.kernel.SpellingSuggester;
 import dev.hedgerow.operations.Origin;
+import dev.hedgerow.schema.HiddenProperties;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Transaction;
@@ -189,8 +191,26 @@ public final class Authorizer {
         }
     }
 
+    /** Refuses what is not on the list of {@link MaskedCallers}, if the caller is one. */
+    public void checkUnmasks(Principal principal, String what, CatalogEntry graph) {
+        if (MaskedCallers.includes(principal, graph)) {
+            throw refuse(
+                    principal, what, graph.name(), MaskedCallers.refusal(principal, what, graph));
+        }
+    }
+
+    /** What the caller may not read. Call it after choosing the versions to read. */
+    public HiddenProperties hidden(Principal principal, Graph graph) {
+        return MaskedCallers.includes(principal, graph.entry())
+                ? new GraphMarks(graphs).of(graph.id())
+                : HiddenProperties.NONE;
+    }
+
     /** {@link #checkListed(Principal, Endpoint, String)} for a command or procedure of Cypher. */
-    public void checkListed(Principal principal, String call) {
+    public void checkListed(Principal principal, CatalogEntry graph, String call) {
+        if (!MaskedCallers.allows(call)) {
+            checkUnmasks(principal, "use " + call, graph);
+        }
         if (RestrictedTokens.includes(principal) && !RestrictedTokens.allows(call)) {
             throw unlisted(principal, "use " + call);
         }
@@ -287,9 +307,32 @@ public final class Authorizer {
                 || lastName(id).filter(name -> allows(principal, needed, id, name)).isPresent();
     }
 
-    /** Whether the caller can read a graph. */
+    /** Whether the caller can read a graph, on its present route. */
     public boolean includes(Principal principal, GraphId id) {
-        return allows(principal, Privilege.READ, id);
+        return allows(principal, Privilege.READ, id)
+                && (principal.maskedRoute().isPresent() || !isMasked(principal, id));
+    }
+
+    /** {@link MaskedCallers#includes} for a graph that can have been deleted, or be elsewhere. */
+    public boolean isMasked(Principal principal, GraphId id) {
+        if (MaskedCallers.unmasksAll(principal)) {
+            return false;
+        }
+        try (var now = store.snapshot()) {
+            return graphs.lastEntry(now, id)
+                    .filter(entry -> MaskedCallers.includes(principal, entry))
+                    .isPresent();
+        }
+    }
+
+    /** Whether {@link #isMasked} can hold for some graph of the caller's tenant. */
+    public boolean isMaskedSomewhere(Principal principal) {
+        if (MaskedCallers.unmasksAll(principal)) {
+            return false;
+        }
+        try (var now = store.snapshot()) {
+            return GraphMarks.existIn(now, principal.tenant());
+        }
     }
 
     /** Also of a graph that was deleted or has moved. */
@@ -338,9 +381,18 @@ public final class Authorizer {
     }
 
     /** Repeats the checks of a query that has begun, which the audit log has counted already. */
-    public void checkStillReads(Reader reader, Principal principal, GraphId graph) {
+    public void checkStillReads(Reader reader, Principal principal, CatalogEntry graph) {
         tokens.requireValid(reader, principal);
-        var _ = uncounted(reader, principal, Privilege.READ, "query", graph.value());
+        CatalogEntry now =
+                uncounted(reader, principal, Privilege.READ, "query", graph.id().value());
+        if (MaskedCallers.includes(principal, now)
+                && !(now.hidden().equals(graph.hidden())
+                        && MaskedCallers.includes(principal, graph))) {
+            throw HedgerowException.of(
+                    Failure.TRANSACTION_CONFLICT,
+                    "The hidden properties of the graph '%s' have changed during the transaction. Run it again."
+                            .formatted(now.name()));
+        }
     }
 
     private CatalogEntry uncounted(
@@ -375,6 +427,9 @@ public final class Authorizer {
                 principal,
                 on(needed, id, entry.name()),
                 new Refusal(needed, what, entry.name(), ""));
+        if (principal.maskedRoute().isEmpty()) {
+            checkUnmasks(principal, what, entry);
+        }
         return entry;
     }
 

@@ -1,7 +1,7 @@
 package dev.hedgerow.core.access;
 
 import dev.hedgerow.core.route.ResponseFormats;
-import dev.hedgerow.graph.Graph.CatalogEntry;
+import dev.hedgerow.graph.CatalogEntry;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Reason;

@@ -22,6 +22,8 @@ import java.util.function.Predicate;
  * @param grants one of them must allow the whole request
  * @param ceiling must allow it too: the grant of a token or agent that acts for a user
  * @param query the stored query that it runs, with the text of main
+ * @param maskedRoute the entry of {@link MaskedCallers} through which it has come. Without one, it
+ *     gets no graph whose hidden properties it may not read.
  */
 public record Principal(
         String account,
@@ -30,7 +32,19 @@ public record Principal(
         List<Grant> grants,
         Optional<Grant> ceiling,
         Optional<String> query,
-        Credential credential) {
+        Credential credential,
+        Optional<String> maskedRoute) {
+    /** A caller who has not come through an entry of {@link MaskedCallers}. */
+    Principal(
+            String account,
+            String actor,
+            String tenant,
+            List<Grant> grants,
+            Optional<Grant> ceiling,
+            Optional<String> query,
+            Credential credential) {
+        this(account, actor, tenant, grants, ceiling, query, credential, Optional.empty());
+    }
 
     /** How a caller is known. */
     public enum Kind {
@@ -116,12 +130,25 @@ public record Principal(
 
     public Principal running(String name) {
         return new Principal(
-                account, actor, tenant, grants, ceiling, Optional.of(name), credential);
+                account,
+                actor,
+                tenant,
+                grants,
+                ceiling,
+                Optional.of(name),
+                credential,
+                maskedRoute);
     }
 
     /** The caller with its own rights, without those of a stored query. */
     public Principal outsideQueries() {
-        return new Principal(account, actor, tenant, grants, ceiling, Optional.empty(), credential);
+        return new Principal(
+                account, actor, tenant, grants, ceiling, Optional.empty(), credential, maskedRoute);
+    }
+
+    Principal through(String route) {
+        return new Principal(
+                account, actor, tenant, grants, ceiling, query, credential, Optional.of(route));
     }
 
     /** See {@link Actors#person}. */

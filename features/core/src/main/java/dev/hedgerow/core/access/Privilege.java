@@ -19,6 +19,8 @@ public enum Privilege {
     APPROVE,
     /** New graphs. */
     CREATE,
+    /** Reading the hidden properties of a graph. */
+    UNMASK,
     /** All others, and deletion, protection, tokens, users and the fleet. */
     ADMINISTER
 }

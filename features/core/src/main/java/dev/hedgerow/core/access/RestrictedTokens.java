@@ -53,6 +53,7 @@ public final class RestrictedTokens {
     private static final Set<Endpoint<?, ?>> ROUTES =
             Set.of(
                     // It reads.
+                    AccessEndpoints.SHOW_HIDDEN_PROPERTIES,
                     ArchiveEndpoints.EXPORT,
                     ArchiveEndpoints.LIST_BACKUPS,
                     ArchiveEndpoints.WAKE_GRAPH,

@@ -14,6 +14,7 @@ import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.access.Privilege;
 import dev.hedgerow.core.catalog.GraphLocator;
 import dev.hedgerow.core.catalog.GraphResource;
+import dev.hedgerow.core.catalog.PropertyMarks;
 import dev.hedgerow.core.catalog.SchemaResource;
 import dev.hedgerow.core.cypher.Databases;
 import dev.hedgerow.core.operation.ApplyInput;
@@ -26,8 +27,8 @@ import dev.hedgerow.database.host.Engine;
 import dev.hedgerow.egress.Egress;
 import dev.hedgerow.egress.Secrets;
 import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.CatalogEntry;
 import dev.hedgerow.graph.Graph;
-import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.Migration;
 import dev.hedgerow.kernel.Failure;
@@ -195,6 +196,7 @@ public final class ApplyResource {
         SourceTree tree = directory.tree();
         lines.addAll(lines(tree, List.of(), source.result().current(), source.result(), memory));
         tree.queryNames().forEach(name -> lines.add("store '%s'".formatted(name)));
+        tree.hidden().forEach(name -> lines.add("hide " + name));
         return new GraphPlan(
                 lines, List.of(), Optional.empty(), List.of(body.graphs()), Optional.empty());
     }
@@ -332,6 +334,10 @@ public final class ApplyResource {
             protection(principal, graph, branch).ifPresent(refusals::add);
         }
         source.ifPresent(each -> lines.addAll(0, each.steps()));
+        var marks = new PropertyMarks(engine, authorizer, graph);
+        List<String> missing = tree.missingMarks(marks);
+        missing.forEach(mark -> lines.add("hide " + mark));
+        lines.addAll(marks.unused(principal, missing));
         return new GraphPlan(
                 lines,
                 refusals,

@@ -4,6 +4,7 @@ import dev.hedgerow.core.access.Authorizer;
 import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.access.Privilege;
 import dev.hedgerow.core.catalog.ManagedSchemas;
+import dev.hedgerow.core.catalog.PropertyMarks;
 import dev.hedgerow.core.operation.ApplyInput;
 import dev.hedgerow.core.route.Parameters;
 import dev.hedgerow.core.stored.QueryValidator;
@@ -105,12 +106,16 @@ final class Deployment implements ApplyToGraphs.Change {
     @Override
     public boolean isPending(GraphId id) {
         Graph graph = open(id);
-        return isPending(graph) || source.filter(each -> each.isPending(graph)).isPresent();
+        return isPending(graph)
+                || !tree.missingMarks(marks(graph)).isEmpty()
+                || source.filter(each -> each.isPending(graph)).isPresent();
     }
 
     @Override
     public void prepare(GraphId id) {
-        source.ifPresent(each -> each.start(open(id)));
+        // A source must not bring values before they are hidden.
+        source.filter(_ -> tree.missingMarks(marks(open(id))).isEmpty())
+                .ifPresent(each -> each.start(open(id)));
     }
 
     private boolean isPending(Graph graph) {
@@ -126,6 +131,37 @@ final class Deployment implements ApplyToGraphs.Change {
     @Override
     public boolean apply(GraphId id) {
         Graph graph = open(id);
+        PropertyMarks marks = marks(graph);
+        List<String> missing = tree.missingMarks(marks);
+        // The marks precede their properties, and can only be checked after them.
+        if (!missing.isEmpty()) {
+            var _ = authorizer.checkAllBranches(caller, PropertyMarks.ACTION, graph.entry());
+            marks.change(caller, all -> all.addAll(missing));
+        }
+        boolean hasMigrated = migrate(graph);
+        for (String line : tree.hidden()) {
+            SourceTree.at(SourceTree.HIDDEN, () -> check(marks, marks.parse(line), missing));
+        }
+        return hasMigrated || !missing.isEmpty();
+    }
+
+    /** A new mark that is invalid goes again, so that the next run reports it too. */
+    private void check(PropertyMarks marks, String mark, List<String> added) {
+        try (var now = engine.store().snapshot()) {
+            marks.check(now, mark);
+        } catch (HedgerowException e) {
+            if (e.failure() == Failure.INVALID_REQUEST && added.contains(mark)) {
+                marks.change(caller, all -> all.remove(mark));
+            }
+            throw e;
+        }
+    }
+
+    private PropertyMarks marks(Graph graph) {
+        return new PropertyMarks(engine, authorizer, graph);
+    }
+
+    private boolean migrate(Graph graph) {
         // It fails for a tag.
         var _ = graph.branch(branch);
         if (Authorizer.mayCommit(caller, graph, branch)) {

@@ -1,5 +1,6 @@
 package dev.hedgerow.core.apply;
 
+import dev.hedgerow.core.catalog.PropertyMarks;
 import dev.hedgerow.core.route.Call;
 import dev.hedgerow.core.stored.GqFiles;
 import dev.hedgerow.cypher.Cypher;
@@ -42,6 +43,9 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** The files of a directory: migrations in the order of their numbers, and stored queries. */
 final class SourceTree {
+    /** Lists the hidden properties, one in each line. */
+    static final String HIDDEN = "hidden.txt";
+
     private static final int FILES_MAX = AppliedMigration.MAX;
     private static final int BYTES_MAX = 2 << 20;
     private static final JsonMapper JSON = JsonMapper.shared();
@@ -63,6 +67,7 @@ final class SourceTree {
     private final NavigableMap<Long, Step> steps = new TreeMap<>();
     private final Map<String, SavedQuery> queries = new TreeMap<>();
     private Optional<String> source = Optional.empty();
+    private List<String> hidden = List.of();
 
     /**
      * A migration with its text, which is parsed on demand so that one schema is in memory at a
@@ -140,9 +145,15 @@ final class SourceTree {
             Cypher.declarations(text).forEach(each -> add(GqFiles.query(each, each.text())));
         } else if (path.equals(DeployedSource.FILE)) {
             source = Optional.of(text);
+        } else if (path.equals(HIDDEN)) {
+            hidden =
+                    text.lines()
+                            .map(String::strip)
+                            .filter(line -> !line.isEmpty() && !line.startsWith("#"))
+                            .toList();
         } else if (!path.endsWith(".md")) {
             throw Call.invalid(
-                    "Unknown file. Expected NUMBER_NAME.pg, NUMBER_NAME.cypher, source.json, queries/NAME.gq, or NAME.cypher in queries, mutations, checks or watched");
+                    "Unknown file. Expected NUMBER_NAME.pg, NUMBER_NAME.cypher, source.json, hidden.txt, queries/NAME.gq, or NAME.cypher in queries, mutations, checks or watched");
         }
     }
 
@@ -195,6 +206,20 @@ final class SourceTree {
         return source;
     }
 
+    /** The lines of {@link #HIDDEN}. */
+    List<String> hidden() {
+        return hidden;
+    }
+
+    /** The marks that a graph lacks. A directory never removes one. */
+    List<String> missingMarks(PropertyMarks marks) {
+        return hidden.stream()
+                .map(marks::parse)
+                .filter(each -> !marks.graph().entry().hidden().contains(each))
+                .distinct()
+                .toList();
+    }
+
     /** The names of all its queries. */
     List<String> queryNames() {
         return List.copyOf(queries.keySet());
@@ -202,7 +227,7 @@ final class SourceTree {
 
     /** Rejects what would fail in every graph, before any has changed. */
     void validate(Queries engine) {
-        if (steps.isEmpty() && queries.isEmpty() && source.isEmpty()) {
+        if (steps.isEmpty() && queries.isEmpty() && source.isEmpty() && hidden.isEmpty()) {
             throw Call.invalid(
                     "The directory must have a migration or a query, such as 001_schema.pg");
         }

@@ -9,6 +9,7 @@ import dev.hedgerow.api.History;
 import dev.hedgerow.api.Rules.Lifetime;
 import dev.hedgerow.core.access.AuditLog;
 import dev.hedgerow.core.access.Authorizer;
+import dev.hedgerow.core.access.MaskedCallers;
 import dev.hedgerow.core.access.Permissions;
 import dev.hedgerow.core.access.Policy;
 import dev.hedgerow.core.access.Principal;
@@ -264,11 +265,12 @@ public final class BranchResource {
     /** A branch with its relation to its parent and to the caller. */
     private History.Branch details(Principal principal, Graph open, Branch branch) {
         Optional<String> parent = branch.parent();
+        boolean isMasked = MaskedCallers.includes(principal, open.entry());
         var may = new ArrayList<String>();
         if (mayWrite(principal, open, branch)) {
             may.add("write");
         }
-        if (Authorizer.allows(principal, Privilege.APPROVE, open.entry(), branch)) {
+        if (Authorizer.allows(principal, Privilege.APPROVE, open.entry(), branch) && !isMasked) {
             may.add("merge");
         }
         CommitTimestamp head = open.head(branch.name());
@@ -299,10 +301,14 @@ public final class BranchResource {
                         .orElse(0),
                 open.log(branch.name(), Optional.empty(), 1).stream()
                         .findFirst()
-                        .map(last -> GraphViews.commit(last, true, Optional.empty(), false)),
+                        .map(last ->
+                                isMasked
+                                        ? GraphViews.masked(last, true, principal.actor())
+                                        : GraphViews.commit(last, true, Optional.empty(), false)),
                 may,
                 engine.operations()
                         .latest(RequestOperation.target(open.id().value(), branch.name()))
+                        .filter(_ -> !isMasked)
                         // A deleted branch can have had the same name.
                         .filter(last ->
                                 last.created().toEpochMilli()

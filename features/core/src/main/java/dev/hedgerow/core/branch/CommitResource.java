@@ -9,6 +9,7 @@ import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.core.access.Authorizer;
 import dev.hedgerow.core.access.CheckOverride;
 import dev.hedgerow.core.access.CommitGuard;
+import dev.hedgerow.core.access.MaskedCallers;
 import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.access.Privilege;
 import dev.hedgerow.core.catalog.GraphSettings;
@@ -104,6 +105,10 @@ public final class CommitResource {
         for (Commit each : commits) {
             int parent = shown.size() + 1;
             boolean readable = !horizon.isAfter(each.id()) || isReadable(graph, each.id());
+            if (MaskedCallers.includes(call.principal(), graph.entry())) {
+                shown.add(GraphViews.masked(each, readable, call.principal().actor()));
+                continue;
+            }
             Optional<String> rows =
                     readable && parent < log.size() && parent <= NAMED_COMMITS_MAX
                             ? engine.charged(

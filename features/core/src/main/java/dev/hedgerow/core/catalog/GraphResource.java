@@ -38,9 +38,9 @@ import dev.hedgerow.database.host.GraphPattern;
 import dev.hedgerow.database.host.RequestOperation;
 import dev.hedgerow.database.host.TypeCounts;
 import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.CatalogEntry;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.Graph;
-import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.Graphs.CreateGraph;
@@ -461,6 +461,7 @@ public final class GraphResource {
                         .limit(limit)
                         .flatMap(rank ->
                                 summary(rank.id())
+                                        .map(graph -> GraphViews.shownTo(principal, graph))
                                         .map(graph ->
                                                 GraphViews.graph(
                                                         graph,
@@ -484,7 +485,7 @@ public final class GraphResource {
     }
 
     public Summary show(Principal principal, String graph) {
-        return summary(authorizer.entry(principal, Privilege.READ, READ_GRAPH, graph));
+        return GraphViews.shownTo(principal, summary(entry(principal, graph)));
     }
 
     private Summary summary(Graph graph) {

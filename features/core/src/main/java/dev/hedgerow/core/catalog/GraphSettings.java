@@ -3,11 +3,13 @@ package dev.hedgerow.core.catalog;
 import dev.hedgerow.api.Rules.Lifetime;
 import dev.hedgerow.core.access.Authorizer;
 import dev.hedgerow.core.route.Call;
+import dev.hedgerow.database.host.Engine;
 import dev.hedgerow.database.host.GraphPart;
 import dev.hedgerow.exports.Manifest;
 import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.CatalogEntry;
 import dev.hedgerow.graph.Dataset;
-import dev.hedgerow.graph.Graph.CatalogEntry;
+import dev.hedgerow.graph.GraphMarks;
 import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.kernel.CommitTimestamp;
@@ -184,23 +186,29 @@ public final class GraphSettings implements GraphPart {
     }
 
     /** The settings that the clones of a graph get with one of its views. */
-    public static Manifest.Settings forClones(Store store, GraphId graph, GraphView view) {
-        try (var now = store.snapshot()) {
+    public static Manifest.Settings forClones(Engine engine, GraphId graph, GraphView view) {
+        List<String> hidden = List.copyOf(new GraphMarks(engine.graphs()).of(graph).marks());
+        try (var now = engine.store().snapshot()) {
             Manifest.Settings inherited = ofOrigin(now, graph);
             return new Manifest.Settings(
                     inherited.captions(),
                     Stream.concat(
                                     inherited.datasets().stream(),
                                     view.datasets().stream().map(Dataset::name))
-                            .toList());
+                            .toList(),
+                    hidden);
         }
     }
 
-    /** The settings that a clone has got from its origin. It keeps them when it is promoted. */
+    /**
+     * The settings that a clone has got from its origin, without the marks, which the catalog has.
+     * It keeps them when it is promoted.
+     */
     public static Manifest.Settings ofOrigin(Reader reader, GraphId graph) {
         return new Manifest.Settings(
                 captions(reader, graph),
-                List.copyOf(all(reader, DATASET, graph, row -> row).keySet()));
+                List.copyOf(all(reader, DATASET, graph, row -> row).keySet()),
+                List.of());
     }
 
     public static boolean isDatasetOfOrigin(Reader reader, GraphId graph, String dataset) {
@@ -209,7 +217,8 @@ public final class GraphSettings implements GraphPart {
 
     public static void putOfOrigin(Transaction tx, GraphId graph, Manifest.Settings settings) {
         Manifest.Settings old = ofOrigin(tx, graph);
-        if (!old.equals(settings)) {
+        if (!old.captions().equals(settings.captions())
+                || !old.datasets().equals(settings.datasets())) {
             old.captions()
                     .keySet()
                     .forEach(label -> putCaption(tx, graph, label, Optional.empty()));

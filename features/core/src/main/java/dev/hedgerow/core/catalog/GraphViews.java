@@ -9,6 +9,8 @@ import dev.hedgerow.api.History;
 import dev.hedgerow.api.Release;
 import dev.hedgerow.api.Schema;
 import dev.hedgerow.columns.ObservedSchema;
+import dev.hedgerow.core.access.MaskedCallers;
+import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.change.Captions;
 import dev.hedgerow.core.change.ChangeViews;
 import dev.hedgerow.core.change.ValueTexts;
@@ -16,8 +18,9 @@ import dev.hedgerow.core.operation.OperationViews;
 import dev.hedgerow.core.route.ResponseFormats;
 import dev.hedgerow.database.host.RowSearch;
 import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.CatalogEntry;
 import dev.hedgerow.graph.Commit;
-import dev.hedgerow.graph.Graph.CatalogEntry;
+import dev.hedgerow.graph.MaskedRows;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.query.Freshness;
 import dev.hedgerow.schema.EdgeType;
@@ -52,6 +55,21 @@ public final class GraphViews {
                             "Commits, protections and erasures after the backup or dump are missing"));
 
     private GraphViews() {}
+
+    /** The failure of an operation or a source can quote hidden values. */
+    static GraphResource.Summary shownTo(Principal principal, GraphResource.Summary whole) {
+        return MaskedCallers.includes(principal, whole.entry())
+                ? new GraphResource.Summary(
+                        whole.entry(),
+                        whole.schemaVersion(),
+                        whole.head(),
+                        whole.counts(),
+                        whole.freshness(),
+                        Optional.empty(),
+                        whole.isHibernated(),
+                        whole.behindSource().map(each -> each.with(MaskedCallers.WITHHELD)))
+                : whole;
+    }
 
     public static Graph graph(GraphResource.Summary summary) {
         return graph(summary, Optional.empty());
@@ -245,6 +263,25 @@ public final class GraphViews {
                 commit.author(),
                 commit.provenance().review(),
                 converts);
+    }
+
+    /** A commit without its counts and summary, which tell of changes to hidden values. */
+    public static History.Commit masked(Commit commit, boolean readable, String reader) {
+        History.Commit whole = commit(commit, readable, Optional.empty(), false);
+        return new History.Commit(
+                whole.commit(),
+                whole.branch(),
+                whole.mergedFrom(),
+                whole.at(),
+                whole.actor(),
+                MaskedRows.message(commit, reader),
+                Map.of(),
+                readable,
+                whole.origin(),
+                Optional.empty(),
+                whole.author(),
+                whole.review(),
+                false);
     }
 
     private static Optional<String> summary(Map<String, Counts> counts) {

@@ -1,7 +1,7 @@
 package dev.hedgerow.core.catalog;
 
 import dev.hedgerow.cells.Router;
-import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.CatalogEntry;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
@@ -17,7 +17,7 @@ record LocalCatalog(Store store, Graphs graphs) implements Router.Catalog {
         if (GraphId.matches(nameOrId)) {
             return graphs.find(new GraphId(nameOrId))
                     .filter(entry -> entry.tenant().equals(tenant))
-                    .map(Graph.CatalogEntry::id);
+                    .map(CatalogEntry::id);
         }
         try (var now = store.snapshot()) {
             return graphs.find(now, tenant, nameOrId);

@@ -6,7 +6,7 @@ import dev.hedgerow.api.Source;
 import dev.hedgerow.core.catalog.GraphResource.Order;
 import dev.hedgerow.core.catalog.GraphResource.Summary;
 import dev.hedgerow.core.usage.UsageLog;
-import dev.hedgerow.graph.Graph.CatalogEntry;
+import dev.hedgerow.graph.CatalogEntry;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.kernel.CacheBudget;
 import dev.hedgerow.kernel.Clock;

@@ -232,14 +232,28 @@ public final class SchemaResource {
                         .onlyCommits());
     }
 
+    private ObservedSchema observe(Principal principal, Graph graph, ViewAddress at) {
+        return engine.queries()
+                .inspect(
+                        graph,
+                        at,
+                        principal.account(),
+                        PLAN_TIMEOUT,
+                        (version, account) ->
+                                ObservedSchema.of(
+                                        version.masked(authorizer.hidden(principal, graph)).data(),
+                                        account));
+    }
+
     private Reply show(Call call, ShowSchemaRequest request) {
         ViewAddress at = Parameters.view(request.at());
         Graph open =
                 authorizer.graph(
                         call.principal(), Privilege.READ, "read a schema", request.graph());
         try (GraphView view = open.view(at)) {
+            Schema visible = authorizer.hidden(call.principal(), open).mask(view.schema());
             if (call.accepts("text/plain")) {
-                return Reply.text("text/plain; charset=utf-8", view.schema().toString());
+                return Reply.text("text/plain; charset=utf-8", visible.toString());
             }
             return Reply.ok(
                     GraphViews.schema(
@@ -247,7 +261,7 @@ public final class SchemaResource {
                                     open,
                                     at.toString(),
                                     view.commit(),
-                                    view.schema(),
+                                    visible,
                                     GraphSettings.captions(engine.store(), open.id()),
                                     request.counts()
                                             ? Optional.of(
@@ -258,13 +272,7 @@ public final class SchemaResource {
                                                             view))
                                             : Optional.empty(),
                                     request.counts() && view.schema().isOpen()
-                                            ? Optional.of(
-                                                    engine.queries()
-                                                            .observe(
-                                                                    open,
-                                                                    at,
-                                                                    call.principal().account(),
-                                                                    PLAN_TIMEOUT))
+                                            ? Optional.of(observe(call.principal(), open, at))
                                             : Optional.empty())));
         }
     }

@@ -5,7 +5,9 @@ import dev.hedgerow.api.Excerpts;
 import dev.hedgerow.core.row.RowViews;
 import dev.hedgerow.graph.EntityKey.NodeKey;
 import dev.hedgerow.graph.GraphView;
+import dev.hedgerow.graph.MaskedRows;
 import dev.hedgerow.graph.Node;
+import dev.hedgerow.schema.HiddenProperties;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Values;
 import java.text.Normalizer;
@@ -56,6 +58,7 @@ public final class Captions {
     private static final Pattern IGNORED = Pattern.compile("[\\p{M}\\p{Z}]");
 
     private final Map<String, String> properties;
+    private final MaskedRows rows;
     private final Map<NodeKey, String> texts = new HashMap<>();
     private final Map<NodeKey, String> labels = new HashMap<>();
     private final Map<NodeKey, String> warnings = new HashMap<>();
@@ -90,7 +93,15 @@ public final class Captions {
      * @param properties by label, the one that names its nodes
      */
     public Captions(Map<String, String> properties) {
+        this(properties, HiddenProperties.NONE);
+    }
+
+    /**
+     * @param hidden of the nodes that {@link #complete} reads
+     */
+    public Captions(Map<String, String> properties, HiddenProperties hidden) {
         this.properties = properties;
+        this.rows = new MaskedRows(hidden);
     }
 
     public void add(ChangedRow row) {
@@ -119,6 +130,7 @@ public final class Captions {
                     _ ->
                             views.stream()
                                     .flatMap(view -> RowViews.find(view, end).stream())
+                                    .map(rows::node)
                                     .findFirst()
                                     .map(node ->
                                             text(

@@ -11,6 +11,7 @@ import dev.hedgerow.api.QueryEndpoints.QueryInGraph;
 import dev.hedgerow.api.QueryResult;
 import dev.hedgerow.api.QueryResult.QueryLine;
 import dev.hedgerow.core.access.Authorizer;
+import dev.hedgerow.core.access.MaskedCallers;
 import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.access.Privilege;
 import dev.hedgerow.core.catalog.GraphSettings;
@@ -21,6 +22,7 @@ import dev.hedgerow.core.route.ResponseFormats;
 import dev.hedgerow.core.route.Route;
 import dev.hedgerow.core.route.RunningRequest;
 import dev.hedgerow.cypher.Cancellation;
+import dev.hedgerow.cypher.Dbms;
 import dev.hedgerow.cypher.ValueSizes;
 import dev.hedgerow.database.host.CheckedTransaction;
 import dev.hedgerow.database.host.CheckedTransaction.Settings;
@@ -199,7 +201,7 @@ public final class CypherResource {
                         new QueryViews(
                                 graph.entry().name(),
                                 execution.at(),
-                                staleness.of(graph, at, commit).at(reached),
+                                staleness.of(runner, graph, at, commit).at(reached),
                                 form,
                                 () -> GraphSettings.captions(engine.store(), graph.id()),
                                 () -> (clock.nanos() - begun) / 1e6);
@@ -291,6 +293,7 @@ public final class CypherResource {
                         cancellation::request,
                         () ->
                                 staleness.await(
+                                        execution.runner(),
                                         graph,
                                         at,
                                         position,
@@ -397,7 +400,10 @@ public final class CypherResource {
                                         graph,
                                         engine.past(graph, at),
                                         statement,
-                                        call.principal().account()));
+                                        call.principal().account(),
+                                        MaskedCallers.includes(call.principal(), graph.entry())
+                                                ? Dbms.MASKED
+                                                : Dbms.NONE));
     }
 
     private RunningQueries running(Call call) {

@@ -6,6 +6,7 @@ import dev.hedgerow.cells.Placement;
 import dev.hedgerow.cells.Requirements;
 import dev.hedgerow.cells.Router;
 import dev.hedgerow.core.access.Authorizer;
+import dev.hedgerow.core.access.MaskedCallers;
 import dev.hedgerow.core.access.Permissions;
 import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.access.Privilege;
@@ -144,7 +145,7 @@ public final class Databases {
      * @throws HedgerowException GRAPH_NOT_FOUND; INVALID_REQUEST for a name that is no address
      */
     public Location locate(Principal principal, String user, Optional<String> name) {
-        Location location = find(principal, user, name);
+        Location location = find(MaskedCallers.enteringCypher(principal), user, name);
         return location instanceof Database found
                 ? new Database(found.name(), found.graph(), engine.past(found.graph(), found.at()))
                 : location;
@@ -165,7 +166,8 @@ public final class Databases {
         return new CheckedTransaction(
                 CommitPolicy.TRUSTED,
                 engine,
-                new TokenAccess(principal, Optional.of(user), true, metadata),
+                new TokenAccess(
+                        MaskedCallers.enteringCypher(principal), Optional.of(user), true, metadata),
                 database.graph(),
                 database.at(),
                 settings);
@@ -390,9 +392,9 @@ public final class Databases {
         }
 
         @Override
-        public void checkRead(Reader reader, GraphId graph) {
+        public void checkRead(Reader reader, Graph graph) {
 
-            authorizer.checkStillReads(reader, principal, graph);
+            authorizer.checkStillReads(reader, principal, graph.entry());
         }
 
         @Override
@@ -401,8 +403,13 @@ public final class Databases {
         }
 
         @Override
-        public void checkCall(String name) {
-            authorizer.checkListed(principal, name);
+        public void checkCall(Graph graph, String name) {
+            authorizer.checkListed(principal, graph.entry(), name);
+        }
+
+        @Override
+        public boolean isMasked(Graph graph) {
+            return MaskedCallers.includes(principal, graph.entry());
         }
 
         @Override

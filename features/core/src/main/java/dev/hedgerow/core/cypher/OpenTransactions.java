@@ -90,6 +90,9 @@ public final class OpenTransactions {
                         .filter(each -> authorizer.includes(principal, each.graph()))
                         // All tokens of a user share an account, whatever their scopes.
                         .filter(each ->
+                                each.actor().equals(principal.actor())
+                                        || !authorizer.isMasked(principal, each.graph()))
+                        .filter(each ->
                                 !principal.credential().memoryOnly()
                                         || (each.actor().equals(principal.actor())
                                                 && each.cypher().equals(MEMORY_WRITE)))

@@ -70,8 +70,10 @@ public final class SearchResource {
                         graph,
                         engine.past(graph, at),
                         wanted,
-                        call.principal().account());
-        Staleness.Report behind = staleness.of(graph, at, found.version().commit());
+                        call.principal().account(),
+                        () -> authorizer.hidden(call.principal(), graph));
+        Staleness.Report behind =
+                staleness.of(call.principal(), graph, at, found.version().commit());
         RowSearch.RankedHits ranking = found.withWarnings(behind.warnings());
         var cells =
                 new CellViews(
@@ -177,7 +179,7 @@ public final class SearchResource {
                                 found.edges().stream().map(edge -> RowViews.edge(edge, safe)))
                         .toList(),
                 found.next().map(SearchResource::position),
-                staleness.of(graph, at, found.commit()).source());
+                staleness.of(call.principal(), graph, at, found.commit()).source());
     }
 
     private static Map<String, @Nullable Object> position(EntityKey last) {

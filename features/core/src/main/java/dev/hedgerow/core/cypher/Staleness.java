@@ -3,6 +3,8 @@ package dev.hedgerow.core.cypher;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.hedgerow.api.Source;
+import dev.hedgerow.core.access.MaskedCallers;
+import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.route.Call;
 import dev.hedgerow.cypher.Cancellation;
 import dev.hedgerow.graph.Branch;
@@ -59,7 +61,16 @@ public final class Staleness {
             String state,
             Optional<String> position,
             Optional<Source.Period> behind,
-            boolean isLatest) {}
+            boolean isLatest) {
+        /** The reason can quote a row that has failed. */
+        Status masked() {
+            return new Status(
+                    state,
+                    position,
+                    behind.map(each -> each.with(MaskedCallers.WITHHELD)),
+                    isLatest);
+        }
+    }
 
     /** Waits for the log of a source. */
     public interface Positions {
@@ -146,6 +157,27 @@ public final class Staleness {
 
     /** As {@link Positions#await}. */
     public String await(
+            Principal principal,
+            Graph graph,
+            ViewAddress at,
+            String position,
+            Duration timeout,
+            Cancellation cancellation) {
+        try {
+            return await(graph, at, position, timeout, cancellation);
+        } catch (HedgerowException e) {
+            if (MaskedCallers.includes(principal, graph.entry())
+                    && (e.failure() == Failure.BEHIND || e.failure() == Failure.WRONG_STATE)) {
+                throw HedgerowException.of(
+                        e.failure(),
+                        "The graph has not reached that position of its source; "
+                                + MaskedCallers.WITHHELD);
+            }
+            throw e;
+        }
+    }
+
+    private String await(
             Graph graph,
             ViewAddress at,
             String position,
@@ -175,7 +207,7 @@ public final class Staleness {
     }
 
     /** For a result that contains this commit. */
-    public Report of(Graph graph, ViewAddress at, CommitTimestamp commit) {
+    public Report of(Principal principal, Graph graph, ViewAddress at, CommitTimestamp commit) {
         if (!(at instanceof ViewAddress.Head(String branch))) {
             return Report.NONE;
         }
@@ -190,6 +222,10 @@ public final class Staleness {
                     upstreams.stream()
                             .filter(_ -> branch.equals(Branch.MAIN))
                             .flatMap(each -> each.status(now, graph.id(), commit).stream())
+                            .map(each ->
+                                    MaskedCallers.includes(principal, graph.entry())
+                                            ? each.masked()
+                                            : each)
                             .findFirst();
             if (release.isEmpty() && status.isEmpty()) {
                 plain.put(head, now.stamp());

@@ -157,7 +157,12 @@ public final class TransactionResource {
                 new QueryViews(
                         graph.entry().name(),
                         branch,
-                        core.staleness().of(graph, new ViewAddress.Head(branch), answer.commit()),
+                        core.staleness()
+                                .of(
+                                        call.principal(),
+                                        graph,
+                                        new ViewAddress.Head(branch),
+                                        answer.commit()),
                         form,
                         () -> GraphSettings.captions(core.store(), graph.id()),
                         () -> (clock.nanos() - begun) / 1e6);

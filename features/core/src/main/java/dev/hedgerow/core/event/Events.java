@@ -1,6 +1,6 @@
 package dev.hedgerow.core.event;
 
-import dev.hedgerow.graph.Graph.CatalogEntry;
+import dev.hedgerow.graph.CatalogEntry;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.store.Transaction;
 import java.util.Map;

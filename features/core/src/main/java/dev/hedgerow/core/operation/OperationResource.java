@@ -257,7 +257,11 @@ public final class OperationResource {
             return false;
         }
         List<GraphId> graphs = graphs(operation);
-        return Permissions.readsAll(principal)
+        // The report of an operation can quote values, and that of a pattern names no graph.
+        return (Permissions.readsAll(principal)
+                        && (!authorizer.isMaskedSomewhere(principal)
+                                || (graphs.isEmpty()
+                                        && operation.origin().actor().equals(principal.actor()))))
                 || (!graphs.isEmpty()
                         && graphs.stream()
                                 .allMatch(graphId -> authorizer.includes(principal, graphId)));

@@ -1,5 +1,7 @@
 package dev.hedgerow.core.row;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.hedgerow.api.History;
 import dev.hedgerow.api.RowEndpoints;
 import dev.hedgerow.api.RowEndpoints.FeedRequest;
@@ -18,9 +20,12 @@ import dev.hedgerow.graph.Feed;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.store.Store;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -28,12 +33,31 @@ import java.util.function.Supplier;
 public final class FeedResource {
     private static final String READ_FEED = "read the feed";
 
+    private static final Duration RECENT = Duration.ofHours(1);
+    private static final int READERS_MAX = 10_000;
+
+    private record Reader(GraphId graph, String credential, String address) {}
+
+    private record Visit(Principal principal, Instant at) {}
+
+    private final Cache<Reader, Visit> readers =
+            Caffeine.newBuilder().maximumSize(READERS_MAX).executor(Runnable::run).build();
     private final Engine engine;
     private final Authorizer authorizer;
 
     FeedResource(Engine engine, Authorizer authorizer) {
         this.engine = engine;
         this.authorizer = authorizer;
+    }
+
+    /** Who has read the feed of a graph from this server in the last hour, as replicas do. */
+    public List<Principal> readers(GraphId graph) {
+        Instant since = engine.environment().clock().instant().minus(RECENT);
+        return readers.asMap().entrySet().stream()
+                .filter(each ->
+                        each.getKey().graph().equals(graph) && each.getValue().at().isAfter(since))
+                .map(each -> each.getValue().principal())
+                .toList();
     }
 
     Route route() {
@@ -50,6 +74,10 @@ public final class FeedResource {
                 request.page().after().map(Feed.Position::parse).orElse(Feed.Position.START);
         Duration wait = Duration.ofMillis(request.waitMs());
         Graph graph = authorizer.graph(principal, Privilege.READ, READ_FEED, request.graph());
+        readers.put(
+                new Reader(
+                        graph.id(), principal.credential().id(), principal.credential().address()),
+                new Visit(principal, engine.environment().clock().instant()));
         Supplier<Page> read =
                 () ->
                         new Page(
@@ -71,7 +99,7 @@ public final class FeedResource {
         Feed feed = page.feed();
         Manifest.Settings settings;
         try (GraphView head = graph.view(new ViewAddress.Head(branch))) {
-            settings = GraphSettings.forClones(engine.store(), graph.id(), head);
+            settings = GraphSettings.forClones(engine, graph.id(), head);
         }
         return new History.Feed(
                 authorizer.entry(reader, Privilege.READ, READ_FEED, graph.id().value()).name(),
@@ -89,7 +117,8 @@ public final class FeedResource {
                                                 reader, Privilege.WRITE, graph.entry()))
                         .map(Schema::seed),
                 settings.captions(),
-                settings.datasets());
+                settings.datasets(),
+                settings.hidden());
     }
 
     /** A commit, or a part of one, as the feed and publications have it. */

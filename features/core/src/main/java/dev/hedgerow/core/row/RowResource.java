@@ -12,6 +12,7 @@ import dev.hedgerow.api.RowEndpoints.ShowNodeRequest;
 import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.columns.VisibleChanges;
 import dev.hedgerow.core.access.Authorizer;
+import dev.hedgerow.core.access.MaskedCallers;
 import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.access.Privilege;
 import dev.hedgerow.core.access.RestrictedTokens;
@@ -38,6 +39,7 @@ import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.IdempotencyKey;
+import dev.hedgerow.graph.MaskedRows;
 import dev.hedgerow.graph.Node;
 import dev.hedgerow.graph.Statement;
 import dev.hedgerow.graph.ViewAddress;
@@ -82,11 +84,17 @@ public final class RowResource {
     private final Engine engine;
     private final Authorizer authorizer;
     private final IdempotentExecutor once;
+    private final FeedResource feed;
 
     public RowResource(Engine engine, Authorizer authorizer, IdempotentExecutor once) {
         this.engine = engine;
         this.authorizer = authorizer;
         this.once = once;
+        this.feed = new FeedResource(engine, authorizer);
+    }
+
+    public FeedResource feed() {
+        return feed;
     }
 
     public List<Route> routes() {
@@ -100,7 +108,7 @@ public final class RowResource {
                         .costs(Route.Cost.SCAN),
                 Route.of(RowEndpoints.DIFF, this::diff).costs(Route.Cost.SCAN),
                 new BlameResource(engine, authorizer).route(),
-                new FeedResource(engine, authorizer).route());
+                feed.route());
     }
 
     /**
@@ -254,7 +262,11 @@ public final class RowResource {
         boolean safe = Parameters.safeNumbers(request.numbers());
         Graph open = authorizer.graph(call.principal(), Privilege.READ, READ_ROWS, request.graph());
         try (GraphView view = released(open, at)) {
-            Node node = node(view, request.type(), request.key(), open.entry().name() + "@" + at);
+            var hidden = authorizer.hidden(call.principal(), open);
+            // Whether the node exists would tell a hidden key.
+            var _ = hidden.mask(view.schema());
+            Node stored = node(view, request.type(), request.key(), open.entry().name() + "@" + at);
+            Node node = new MaskedRows(hidden).node(stored);
             return new FindResult.NodeAt(
                     open.entry().name(),
                     at.toString(),
@@ -443,6 +455,9 @@ public final class RowResource {
         ViewAddress to = Parameters.view(request.to());
         Difference.Selection selection = selection(request.selection());
         Graph open = authorizer.graph(principal, Privilege.READ, COMPARE, request.graph());
+        if (MaskedCallers.includes(principal, open.entry())) {
+            return new MaskedDiff(engine, open).between(from, to, selection);
+        }
         Difference found = open.diff(from, to, selection);
         return new History.Diff(
                 open.entry().name(),

@@ -14,6 +14,7 @@ import dev.hedgerow.api.StoredQueryEndpoints.SaveStoredQueryRequest;
 import dev.hedgerow.api.StoredQueryEndpoints.StoreGqRequest;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.access.Authorizer;
+import dev.hedgerow.core.access.MaskedCallers;
 import dev.hedgerow.core.access.Permissions;
 import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.access.Privilege;
@@ -25,6 +26,7 @@ import dev.hedgerow.core.route.Reply;
 import dev.hedgerow.core.route.ResponseFormats;
 import dev.hedgerow.core.route.Route;
 import dev.hedgerow.cypher.Cypher;
+import dev.hedgerow.cypher.Dbms;
 import dev.hedgerow.cypher.Declaration;
 import dev.hedgerow.database.host.GraphQueries;
 import dev.hedgerow.database.host.SavedQuery;
@@ -199,7 +201,15 @@ public final class StoredQueryResource {
         }
         if (query.kind() == SavedQuery.Kind.CHECK
                 && request.body().parameters().orElse(Map.of()).isEmpty()) {
-            core.queries().requirePossible(open, at, query.request(principal.account()));
+            core.queries()
+                    .requirePossible(
+                            open,
+                            at,
+                            query.request(principal.account())
+                                    .from(
+                                            MaskedCallers.includes(principal, open.entry())
+                                                    ? Dbms.MASKED
+                                                    : Dbms.NONE));
         }
         // A grant for a name is one for the text on main.
         Principal runner =
@@ -307,8 +317,11 @@ public final class StoredQueryResource {
         String branch = Parameters.branch(request.on());
         Graph graph = authorizer.commit(call.principal(), SAVE_QUERY, request.graph(), branch);
         QueryValidator.checkRoom(graph, branch, List.of(query));
-        validator.check(call.principal(), graph, branch, query);
-        return save(call, graph, branch, List.of(query));
+        // Others can run it with their rights, and the outcome of a check is no secret.
+        SavedQuery stored =
+                MaskedCallers.includes(call.principal(), graph.entry()) ? query.masked() : query;
+        validator.check(call.principal(), graph, branch, stored);
+        return save(call, graph, branch, List.of(stored));
     }
 
     private static Kind kind(String word) {

@@ -1,6 +1,6 @@
 package dev.hedgerow.core.usage;
 
-import dev.hedgerow.graph.Graph.CatalogEntry;
+import dev.hedgerow.graph.CatalogEntry;
 import dev.hedgerow.graph.UsageCounters.Totals;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.store.Key;

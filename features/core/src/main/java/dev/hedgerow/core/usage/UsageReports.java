@@ -13,7 +13,7 @@ import dev.hedgerow.core.access.Privilege;
 import dev.hedgerow.core.route.Call;
 import dev.hedgerow.core.route.Route;
 import dev.hedgerow.database.host.GraphPattern;
-import dev.hedgerow.graph.Graph.CatalogEntry;
+import dev.hedgerow.graph.CatalogEntry;
 import dev.hedgerow.graph.UsageCounters;
 import dev.hedgerow.graph.UsageCounters.Totals;
 import dev.hedgerow.kernel.Failure;

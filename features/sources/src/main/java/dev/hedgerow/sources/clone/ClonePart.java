@@ -4,7 +4,7 @@ import dev.hedgerow.api.Source;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.cypher.Staleness;
 import dev.hedgerow.database.host.GraphPart;
-import dev.hedgerow.graph.Graph.CatalogEntry;
+import dev.hedgerow.graph.CatalogEntry;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.operations.State;

@@ -100,6 +100,11 @@ final class Pull {
         GraphSettings.putOfOrigin(tx, graph.id(), remote.state().settings());
     }
 
+    /** The origin's marks of hidden properties. Only an administrator of the clone removes one. */
+    List<String> hidden() {
+        return remote.state().settings().hidden();
+    }
+
     Checkpoint checkpoint() {
         return checkpoint.orElseThrow();
     }

@@ -18,6 +18,7 @@ import dev.hedgerow.graph.CommitPolicy;
 import dev.hedgerow.graph.CreateBranch;
 import dev.hedgerow.graph.DeletedGraphs;
 import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.GraphMarks;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
@@ -171,7 +172,8 @@ final class Puller {
                                                     ? List.of("The server keeps pulling it.")
                                                     : List.of()));
                             Clone.CHECKPOINTS.put(tx, id, built.checkpoint());
-                        });
+                        })
+                .hiding(built.hidden());
     }
 
     /**
@@ -242,11 +244,11 @@ final class Puller {
                             (tx, before, next) -> advance(tx, request, before, next),
                             progress);
             if (request.resets()) {
-                var _ = remote.state();
+                hide(request, pull);
                 notes.add("The tag %s has the earlier state.".formatted(tag(request)));
                 pull.resynchronize(true);
             } else {
-                catchUp(pull, remote, from);
+                catchUp(request, pull, remote, from);
             }
             boolean hasMoved = !pull.checkpoint().commit().equals(from.commit());
             notes.addAll(new FinishedBranches(core.store()).find(graph, remote, hasMoved));
@@ -274,8 +276,22 @@ final class Puller {
         }
     }
 
-    private static void catchUp(Pull pull, Remote remote, Checkpoint from) {
+    /** Precedes the rows, which can have the first values of a hidden property. */
+    private void hide(Request request, Pull pull) {
+        List<String> marks = pull.hidden();
+        if (!request.graph().entry().hidden().containsAll(marks)) {
+            core.store()
+                    .transact(tx -> {
+                        request.guard().accept(tx);
+                        new GraphMarks(core.graphs()).add(tx, request.graph().id(), marks);
+                        return marks;
+                    });
+        }
+    }
+
+    private void catchUp(Request request, Pull pull, Remote remote, Checkpoint from) {
         Remote.Way way = remote.seek(from);
+        hide(request, pull);
         Remote.State state = remote.state();
         if (state.publication().equals(from.publication()) && state.sequence() < from.sequence()) {
             // A cache has served an older manifest.

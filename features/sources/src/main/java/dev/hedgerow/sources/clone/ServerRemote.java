@@ -198,7 +198,11 @@ final class ServerRemote implements Remote {
                         captions.put(label, new Untrusted(property).as(String.class)));
         return new Manifest.Settings(
                 captions,
-                page.get("datasets").items().stream().map(each -> each.as(String.class)).toList());
+                page.get("datasets").items().stream().map(each -> each.as(String.class)).toList(),
+                page.find("hidden").stream()
+                        .flatMap(all -> all.items().stream())
+                        .map(each -> each.as(String.class))
+                        .toList());
     }
 
     private static HedgerowException changed() {

@@ -8,6 +8,7 @@ import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.schema.HiddenProperties;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
@@ -29,6 +30,7 @@ public final class DumpWriter {
     static final String ROW = "row";
     static final String PROTECTION = "protection";
     static final String SCOPE = "scope";
+    static final String HIDDEN = "hidden";
 
     private DumpWriter() {}
 
@@ -81,6 +83,7 @@ public final class DumpWriter {
                             "An erasure has changed the history of '%s' during its dump: repeat the dump"
                                     .formatted(name));
                 }
+                addMarks(out, context.schemas().hidden().of(later, context.id()));
                 out.add(
                         Tuple.of(
                                 SCOPE,
@@ -90,6 +93,12 @@ public final class DumpWriter {
             out.end();
         } finally {
             pins.forEach(Store.Snapshot::close);
+        }
+    }
+
+    private static void addMarks(DumpLines.Output out, HiddenProperties hidden) {
+        if (!hidden.isEmpty()) {
+            out.add(Tuple.of(HIDDEN, Tuple.ofAll(List.copyOf(hidden.marks()))));
         }
     }
 

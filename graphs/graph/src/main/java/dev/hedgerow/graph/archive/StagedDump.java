@@ -10,6 +10,7 @@ import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.CommitCodec;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.GraphKeys;
+import dev.hedgerow.graph.storage.HiddenMarks;
 import dev.hedgerow.graph.storage.Layer;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.RowMapper;
@@ -147,6 +148,7 @@ public final class StagedDump extends StagedGraph {
                         "too many protections");
                 protections.put(key(record.string(1), record.bytes(2)), past(record.stamp(3)));
             }
+            case DumpWriter.HIDDEN -> hide(HiddenMarks.strings(record.tuple(1)));
             case DumpWriter.SCOPE -> {
                 require(record.isNull(1) || record.number(1) >= 0, "a negative retention");
                 scope =

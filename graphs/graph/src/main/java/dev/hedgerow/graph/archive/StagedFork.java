@@ -72,6 +72,9 @@ public final class StagedFork extends StagedGraph {
                             stored.schema(),
                             "fork %s@%s".formatted(name, open.layers().head()));
             staged.fill(() -> {
+                try (var now = source.store().snapshot()) {
+                    staged.hide(source.schemas().hidden().of(now, source.id()).marks());
+                }
                 for (TypeRowCodec type : stored.stored()) {
                     if (type.type().number() >= 0 || type.type().equals(Schema.MIGRATION)) {
                         for (Entry entry : open.layers().scan(each -> each.rows(type.type()))) {

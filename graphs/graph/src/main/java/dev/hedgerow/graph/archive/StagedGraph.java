@@ -11,8 +11,11 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.BulkLoad;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Transaction;
+import java.util.Collection;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.TreeSet;
 
 /**
  * The rows of a new graph, which are durable but invisible. Closing it unpublished deletes them.
@@ -20,6 +23,7 @@ import java.util.Optional;
 public abstract class StagedGraph implements AutoCloseable {
     final GraphContext context;
     final BulkLoad load;
+    private final NavigableSet<String> hidden = new TreeSet<>();
 
     StagedGraph(GraphContext context, List<KeyRange> ranges) {
         this.context = context;
@@ -55,6 +59,15 @@ public abstract class StagedGraph implements AutoCloseable {
                     GraphKeys.branch(id(), Branch.MAIN),
                     main.withRules(main.rules().atLeast(rules)).value(false));
         }
+    }
+
+    /** The marks of hidden properties that the graph will have. */
+    public final List<String> hidden() {
+        return List.copyOf(hidden);
+    }
+
+    public final void hide(Collection<String> marks) {
+        hidden.addAll(marks);
     }
 
     public final GraphId id() {

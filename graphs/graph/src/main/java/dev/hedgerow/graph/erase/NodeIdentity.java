@@ -121,7 +121,7 @@ final class NodeIdentity {
         datasets(nodes)
                 .forEach(name ->
                         notes.add(
-                                "The files of dataset '%s' had an erased node. Remove it from them."
+                                "The files of dataset '%s' have had a node of this erasure. Remove it from them."
                                         .formatted(name)));
         return subject.with(
                 nodes,

@@ -48,6 +48,16 @@ public final class GraphKeys {
         return Tuple.of("graph", graph.value());
     }
 
+    /** Exists once a graph of the tenant has had hidden properties. */
+    public static Key hides(String tenant) {
+        return GRAPH.key("hides", tenant);
+    }
+
+    /** What sources have computed from which properties; see {@link HiddenMarks}. */
+    public static Key derivations(GraphId graph) {
+        return GRAPH.key(graph.value(), "derived");
+    }
+
     public static Key branch(GraphId graph, String name) {
         return Key.of(GRAPH, branchTuple(graph, name));
     }

@@ -41,9 +41,15 @@ public final class SchemaVersions {
             Caffeine.newBuilder().maximumSize(FOLLOWED_MAX).executor(Runnable::run).build();
     private final LongAdder backfilled = new LongAdder();
     private final Schemas.Expressions expressions;
+    private final HiddenMarks hidden;
 
     public SchemaVersions(Schemas.Expressions expressions) {
         this.expressions = expressions;
+        this.hidden = new HiddenMarks(expressions);
+    }
+
+    public HiddenMarks hidden() {
+        return hidden;
     }
 
     /** The rows that this server has checked or converted for pending versions. */

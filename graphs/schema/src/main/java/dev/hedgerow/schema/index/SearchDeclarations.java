@@ -44,6 +44,15 @@ public final class SearchDeclarations {
     }
 
     /** The default name is that of the type and the properties: {@code Article_title_body}. */
+    public static String name(EntityType type, Constraint.Index index) {
+        List<String> names =
+                type.shape().properties(index.columns()).stream().map(Property::name).toList();
+        return index.options()
+                .getOrDefault(
+                        Constraint.Index.NAME, type.declaredName() + "_" + String.join("_", names))
+                .toString();
+    }
+
     private static LabelRule rule(EntityType type, Constraint.Index index) {
         List<Property> properties = type.shape().properties(index.columns());
         List<String> names = properties.stream().map(Property::name).toList();
@@ -57,13 +66,8 @@ public final class SearchDeclarations {
                 options = options.with(option.getKey(), option.getValue().toString());
             }
         }
-        Object name =
-                index.options()
-                        .getOrDefault(
-                                Constraint.Index.NAME,
-                                type.declaredName() + "_" + String.join("_", names));
         return new LabelRule(
-                name.toString(),
+                name(type, index),
                 index.isFullText() ? LabelRule.Kind.FULLTEXT_INDEX : LabelRule.Kind.VECTOR_INDEX,
                 type instanceof NodeType,
                 type.declaredName(),

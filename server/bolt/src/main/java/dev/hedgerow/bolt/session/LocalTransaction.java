@@ -158,6 +158,7 @@ final class LocalTransaction implements OpenTransaction {
                     context.core()
                             .staleness()
                             .await(
+                                    start.principal(),
                                     database.graph(),
                                     database.at(),
                                     position.toString(),
@@ -447,7 +448,9 @@ final class LocalTransaction implements OpenTransaction {
             }
         }
         Staleness.Report behind =
-                context.core().staleness().of(database.graph(), database.at(), stream.commit());
+                context.core()
+                        .staleness()
+                        .of(start.principal(), database.graph(), database.at(), stream.commit());
         behind.sourceFields().ifPresent(each -> metadata.put("source", each));
         List<Map<String, Object>> warnings =
                 start.hidesWarnings()

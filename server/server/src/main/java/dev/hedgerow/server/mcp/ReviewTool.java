@@ -254,6 +254,7 @@ final class ReviewTool {
             var told =
                     ReadTools.fields(
                             effect,
+                            "masked",
                             "openConflicts",
                             "violations",
                             "failedChecks",

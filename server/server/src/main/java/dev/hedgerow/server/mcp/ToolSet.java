@@ -6,6 +6,7 @@ import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.ControlCharacters;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Reason;
 import dev.hedgerow.kernel.ShellWords;
 import io.modelcontextprotocol.common.McpTransportContext;
 import java.nio.file.Path;
@@ -199,9 +200,7 @@ final class ToolSet {
                         : "none: nothing was changed");
         content.put(
                 "next_step",
-                MemoryTools.nextStep(e.failure())
-                        .filter(_ -> isMemory)
-                        .orElse(nextStep(e.failure())));
+                MemoryTools.nextStep(e.failure()).filter(_ -> isMemory).orElse(nextStep(e)));
         // a message can suggest a command, but its origin does not know the directory
         caller.directory()
                 .map(path -> ShellWords.quoted(path.toString()))
@@ -217,14 +216,18 @@ final class ToolSet {
         return content;
     }
 
-    private static String nextStep(Failure failure) {
+    private static String nextStep(HedgerowException e) {
+        Failure failure = e.failure();
         return switch (failure) {
             case GRAPH_NOT_FOUND -> "Call list_graphs for the names.";
             case CYPHER_INVALID ->
                     "Correct the query; describe_schema has the types and properties.";
             case MERGE_CONFLICT ->
                     "Call merge again with a resolution for each conflict, or with `take`. A duplicate needs unify_duplicates.";
-            case FORBIDDEN -> "Work on a branch that your token can write to, or ask the user.";
+            case FORBIDDEN ->
+                    e.has(Reason.MASKED)
+                            ? "Use query, search, diff, write with `cypher`, and merge, which opens a review. CALL hedgerow.history(n) has a row's history."
+                            : "Work on a branch that your token can write to, or ask the user.";
             case DISK_FULL -> "Tell the user that the disk is full. Reading still works.";
             case UNAUTHENTICATED -> "Ask the user for a valid token.";
             case OUTCOME_UNKNOWN ->

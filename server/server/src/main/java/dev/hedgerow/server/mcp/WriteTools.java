@@ -23,6 +23,7 @@ import dev.hedgerow.api.SchemaEndpoints;
 import dev.hedgerow.api.SchemaEndpoints.SchemaRequest;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Reason;
 import dev.hedgerow.server.mcp.ToolAnswer.Conflicts;
 import dev.hedgerow.server.mcp.ToolAnswer.Content;
 import java.util.ArrayList;
@@ -309,6 +310,9 @@ final class WriteTools {
         try {
             preview = ReadTools.dryRunMerge(call);
         } catch (HedgerowException e) {
+            if (e.has(Reason.MASKED)) {
+                return openReview(call, Map.of());
+            }
             return ReviewTool.mergedBefore(call)
                     .filter(_ -> e.failure() == Failure.BRANCH_NOT_FOUND)
                     .orElseThrow(() -> e);
@@ -325,6 +329,10 @@ final class WriteTools {
             nothing.put("next_step", "There is nothing to merge.");
             return ReviewTool.mergedBefore(call).orElse(new Content(nothing));
         }
+        return openReview(call, preview);
+    }
+
+    private static ToolAnswer openReview(ToolCall call, Map<String, Object> preview) {
         var body =
                 new Review.OpenReview(
                         call.text("from"),

@@ -5,6 +5,7 @@ import dev.hedgerow.api.Endpoint;
 import dev.hedgerow.api.Endpoints;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.access.AccessTokens;
+import dev.hedgerow.core.access.MaskedCallers;
 import dev.hedgerow.core.access.Permissions;
 import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.access.Privilege;
@@ -163,7 +164,7 @@ public final class RestContext {
                             route.changes() || right.level() == Privilege.ADMINISTER
                                     ? right.action()
                                     : "call " + endpoint);
-            principal = Optional.of(caller);
+            principal = Optional.of(MaskedCallers.entering(caller, endpoint));
             call.reserve(route.cost().bytes());
         }
         Optional<Reply> forwarded = principal.flatMap(elsewhere);

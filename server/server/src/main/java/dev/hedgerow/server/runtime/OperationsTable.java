@@ -1,6 +1,7 @@
 package dev.hedgerow.server.runtime;
 
 import dev.hedgerow.dynamodb.SystemTable;
+import dev.hedgerow.graph.GraphMarks;
 import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.kernel.Page;
 import dev.hedgerow.operations.Operation;
@@ -48,13 +49,13 @@ final class OperationsTable implements SystemTable {
     @Override
     public Optional<Map<String, Object>> find(Reader reader, String key) {
         return OperationId.matches(key)
-                ? operations.find(reader, new OperationId(key)).map(OperationsTable::item)
+                ? operations.find(reader, new OperationId(key)).map(row -> item(reader, row))
                 : Optional.empty();
     }
 
     @Override
     public List<Map<String, Object>> rows(Reader reader, Optional<String> after, int limit) {
-        return items(operations.oldest(reader, after.map(OperationId::new), limit));
+        return items(reader, operations.oldest(reader, after.map(OperationId::new), limit));
     }
 
     @Override
@@ -65,7 +66,7 @@ final class OperationsTable implements SystemTable {
         }
         Page<Operation> page =
                 operations.history(reader, target.get(), new Page.Request(limit, after));
-        return new Rows(items(page.items()), page.next());
+        return new Rows(items(reader, page.items()), page.next());
     }
 
     /** The target in a text; empty if the text is not a target. */
@@ -91,11 +92,11 @@ final class OperationsTable implements SystemTable {
         return entries;
     }
 
-    private static List<Map<String, Object>> items(List<Operation> rows) {
-        return rows.stream().map(OperationsTable::item).toList();
+    private static List<Map<String, Object>> items(Reader reader, List<Operation> rows) {
+        return rows.stream().map(row -> item(reader, row)).toList();
     }
 
-    private static Map<String, Object> item(Operation row) {
+    private static Map<String, Object> item(Reader reader, Operation row) {
         Map<String, Object> item = new LinkedHashMap<>();
         item.put(KEY, row.id().value());
         item.put("kind", row.kind());
@@ -103,7 +104,10 @@ final class OperationsTable implements SystemTable {
         item.put("createdAt", row.created().toString());
         item.put("targets", row.targets().stream().map(Object::toString).toList());
         item.put("cancelRequested", row.cancelRequest().isPresent());
-        row.output().ifPresent(output -> item.put("output", output));
+        // An output can quote values, and a table does not know who reads it.
+        row.output()
+                .filter(_ -> !GraphMarks.existIn(reader, row.origin().tenant()))
+                .ifPresent(output -> item.put("output", output));
         return item;
     }
 }

@@ -2284,6 +2284,26 @@ paths:
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Session"}}}}
         default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/hidden:
+    get:
+      tags: [Access]
+      operationId: showHiddenProperties
+      description: "Lists the hidden properties of a graph."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/HiddenProperties"}}}}
+        default: {$ref: "#/components/responses/problem"}
+    post:
+      tags: [Access]
+      operationId: hideProperties
+      description: "Hides properties in every branch and commit from callers without the right `unmask`, or shows them again. Requires the right to administer."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/ChangeHiddenProperties"}}}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/HiddenProperties"}}}}
+        default: {$ref: "#/components/responses/problem"}
   /v1/users:
     get:
       tags: [User]
@@ -2383,7 +2403,7 @@ paths:
       description: "Names the rule that allows a user an action, or says what is missing. Users can ask about themselves."
       parameters:
         - {name: user, in: query, required: true, schema: {type: string}}
-        - {name: action, in: query, required: true, description: "Run, read, write, schema, release, approve, create or administer", schema: {type: string}}
+        - {name: action, in: query, required: true, description: "Run, read, write, schema, release, approve, create, unmask or administer", schema: {type: string}}
         - {name: graph, in: query, required: true, description: "The name of a graph, which need not exist", schema: {type: string}}
         - {name: branch, in: query, description: "The branch to check; default: main", schema: {type: string}}
       responses:
@@ -2709,6 +2729,14 @@ components:
         allRows: {type: boolean, description: "Whether a replacement drops the filter, or a new source has none although other sources of its database have one"}
         confirm: {type: boolean, description: "Whether a replacement may give the graph tables, columns or rows that it did not receive. Without it, the request fails with `confirmation_required` and lists them"}
       additionalProperties: false
+    AffectedReaders:
+      description: "Those who read a graph without the right `unmask`."
+      type: object
+      required: [tokens, users, replicas]
+      properties:
+        tokens: {type: array, items: {type: string}, description: "Each as its name and id"}
+        users: {type: array, items: {type: string}, description: "Those whom the policy gives access by name or by a group of their last sign-in"}
+        replicas: {type: array, items: {type: string}, description: "The readers of the graph's feed on this server in the last hour, each as its token and address. They stop."}
     AppliedMigration:
       description: "The record that a branch has had a migration, so that `apply` skips its file."
       type: object
@@ -2985,6 +3013,14 @@ components:
         groups: {type: array, items: {$ref: "#/components/schemas/ChangeGroup"}}
         selectionRefusal: {type: string, description: "Why no row or group can be left out or commented on"}
         next: {type: string}
+    ChangeHiddenProperties:
+      description: "A request to change which properties are hidden. Each is `Type.property`, or `property` for all types. In an open graph, a mark always holds for all labels and types."
+      type: object
+      properties:
+        hide: {type: array, items: {type: string}, maxItems: 1000}
+        unhide: {type: array, items: {type: string}, maxItems: 1000}
+        dryRun: {type: boolean, description: "Only report what would change"}
+      additionalProperties: false
     ChangeLeader:
       description: "A request to change the leader."
       type: object
@@ -3397,6 +3433,7 @@ components:
         ownerless: {type: boolean, description: "Whether an administrator who has signed in creates a token that is independent of users. Otherwise it has at most the current grants of its owner, and never approves."}
         memory: {type: string, description: "The name or id of a graph. The token can then call only the endpoints and the tools of this memory, and has the right `write` by default. It takes no `graphs` or `queries`."}
         scope: {type: string, minLength: 1, maxLength: 200, description: "Binds a token for a `memory` to this scope, such as the id of an end user. It then reads that scope and global data, and changes only that scope, on its own standing branch."}
+        unmask: {type: boolean, description: "Whether it reads hidden properties, as administrators do. A user's token also needs the user to have that right."}
       additionalProperties: false
     CreateUser:
       description: "A request to create a user."
@@ -3625,7 +3662,7 @@ components:
     Feed:
       description: "A page of the change feed. Take a new snapshot if `graphId` or `epoch` differs from the previous page."
       type: object
-      required: [graph, graphId, branch, epoch, head, commits, next, captions, datasets]
+      required: [graph, graphId, branch, epoch, head, commits, next, captions, datasets, hidden]
       properties:
         graph: {type: string}
         graphId: {type: string, description: "The id of the graph, which differs if another graph has taken its name"}
@@ -3638,6 +3675,7 @@ components:
         seed: {type: string, description: "The seed from which an open graph derives ids; only for callers who may write"}
         captions: {type: object, additionalProperties: {type: string}, description: "By label, the property that names its nodes now. They belong to no commit."}
         datasets: {type: array, items: {type: string}, description: "The names of the branch's datasets now. Their baselines are not in the feed."}
+        hidden: {type: array, items: {type: string}, description: "The marks of the graph's hidden properties now. The feed has their values."}
     FileChoice:
       description: "Import options for a file."
       type: object
@@ -3834,6 +3872,16 @@ components:
         name: {type: string}
         ok: {type: boolean}
         detail: {type: string, description: "The problem; empty when there is none"}
+    HiddenProperties:
+      description: "The properties of a graph that only callers with the right `unmask` can read. Their names are not secret."
+      type: object
+      required: [graph, properties, marks]
+      properties:
+        graph: {type: string}
+        properties: {type: array, items: {type: string}, description: "Those of `main`, with their present names, and with all that is computed from them. `*.name` stands for all nodes and relationships."}
+        marks: {type: array, items: {type: string}, description: "As they were set, or came with a copy. They cover all branches and commits."}
+        losing: {$ref: "#/components/schemas/AffectedReaders", description: "Who could read the graph's properties before the request, and cannot read these. Present if an administrator of the tenant hides something."}
+        warnings: {type: array, items: {type: string}, description: "About marks that match nothing yet"}
     ImportAnswer:
       description: "A possible answer. To give it, add its `answers` and `dataset` to the request for the proposal."
       type: object
@@ -5125,6 +5173,7 @@ components:
         otherBranchCount: {type: integer, description: "The number of all such branches"}
         foreignCommits: {type: string, description: "Why commits of another owner block the merge, unless an administrator gives a reason"}
         stale: {$ref: "#/components/schemas/StaleChanges", description: "The changes whose nodes `into` has changed since they were written; absent if there are none"}
+        masked: {type: boolean, description: "Present if the caller may not read the graph's hidden properties. The counts are then those of the branch itself, and conflicts, violations, stale changes, digests and changes of the schema are left out."}
     ReviewEntry:
       description: "One change of a memory, with its whole texts."
       type: object
@@ -5430,6 +5479,7 @@ components:
         queries: {type: array, items: {type: string}}
         memoryOnly: {type: boolean}
         scope: {type: string, description: "The memory scope to which the token is bound"}
+        unmask: {type: boolean, description: "Whether the token was given the right to read hidden properties"}
         user: {type: string, description: "Who has signed in, or owns the token"}
         grants: {type: array, items: {$ref: "#/components/schemas/Grant"}, description: "The grants of that user"}
     Session:
@@ -5789,6 +5839,7 @@ components:
         queries: {type: array, items: {type: string}, description: "The stored queries to which the token is limited. Absent: it is not limited."}
         memoryOnly: {type: boolean, description: "Whether it can only use its graph as a memory. Absent: it is not limited."}
         scope: {type: string, description: "The scope of that memory to which it is bound"}
+        unmask: {type: boolean, description: "Whether it was given the right to read hidden properties"}
         issuer: {type: string}
         createdAt: {type: string, format: date-time}
         expiresAt: {type: string, format: date-time}

@@ -84,6 +84,7 @@ public final class Requests {
         bodies.put(graph + "/export", Map.of("to", "not/absolute"));
         bodies.put(graph + "/erase", Map.of("type", "Town", "key", List.of("none")));
         bodies.put(graph + "/erase/dry-run", Map.of("cypher", "MATCH (t:Town) RETURN t"));
+        bodies.put(graph + "/hidden", Map.of("hide", List.of()));
         bodies.put(graph + "/undelete", Map.of());
         bodies.put("PUT /v1/graphs/{graph}/retention", Map.of("days", 9));
         bodies.put(graph + "/lock", Map.of("holder", "test"));

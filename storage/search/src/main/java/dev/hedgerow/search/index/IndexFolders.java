@@ -52,7 +52,8 @@ record IndexFolders(Path root, Clock clock) {
                                 + " "
                                 + definition.content(),
                         String.join("\0", definition.labels()),
-                        String.join("\0", definition.properties()));
+                        String.join("\0", definition.properties())
+                                + String.join("\1", definition.hidden()));
         return root.resolve(key.graph())
                 .resolve(
                         key.epoch()

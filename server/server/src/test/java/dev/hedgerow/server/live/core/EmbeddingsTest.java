@@ -110,6 +110,23 @@ final class EmbeddingsTest {
     }
 
     @Test
+    void vectorOfAHiddenTextIsComputedAndHidden() {
+        ok(server.post(G + "/hidden", Map.of("hide", List.of("Note.body"))));
+        String agent =
+                ok(server.post("/v1/tokens", Map.of("name", "agent"))).get("token").asString();
+        query("main", "CREATE (:Note {id: '1', body: 'a'})");
+
+        assertVectors("main", "a");
+        assertThat(
+                        ok(server.cypher(agent, "notes", "main", "MATCH (n) RETURN properties(n)"))
+                                .get("rows")
+                                .toString())
+                .isEqualTo("[[{\"id\":\"1\"}]]");
+        assertThat(server.ask(agent, "POST", G + "/search", Map.of("text", "a")).body())
+                .doesNotContain("\"1\"");
+    }
+
+    @Test
     void protectedBranchGetsVectorsAndItsReviewStaysCurrent() {
         query("main", "CREATE (:Note {id: '1', body: 'a'})");
         ok(

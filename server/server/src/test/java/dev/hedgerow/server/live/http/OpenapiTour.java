@@ -585,6 +585,11 @@ final class OpenapiTour {
                 server.ask(server.token(), "PUT", graph + "/retention", Map.of("days", 9)));
         server.ended(recorded("compactGraph", server.post(graph + "/compact", null)).text("id"));
         var node = Map.of("type", "Town", "key", List.of("A"));
+        recorded(
+                "hideProperties",
+                server.post(
+                        graph + "/hidden", Map.of("hide", List.of("Town.name"), "dryRun", true)));
+        recorded("showHiddenProperties", server.get(graph + "/hidden"));
         recorded("dryRunErasure", server.post(graph + "/erase/dry-run", node));
         server.ended(recorded("eraseNode", server.post(graph + "/erase", node)).text("id"));
         server.ended(recorded("deleteGraph", server.delete(graph)).text("id"));

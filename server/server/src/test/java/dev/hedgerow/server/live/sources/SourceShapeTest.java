@@ -106,6 +106,68 @@ class SourceShapeTest extends PostgresFixture {
     }
 
     @Test
+    void whatIsComputedFromAHiddenColumnIsHiddenAndSoAreFailures() {
+        sql(SHOP);
+        String people =
+                "{'table': 'public.people', 'type': 'Person', 'computed': [{'property': 'name', 'type': 'String', 'expression': 'first + last'},"
+                        + " {'property': 'share', 'type': 'I64', 'expression': '100 / size(last)'}]}";
+        String initials =
+                "{'table': 'i', 'type': 'Initial', 'key': ['id'], 'query': 'SELECT id, left(last, 1) AS letter FROM people'}";
+        FedGraph graph = follow("g", mapping(people, ORDERS, LINES, VALUE, initials));
+        String agent =
+                FedGraph.ok(server.post("/v1/tokens", Map.of("name", "agent")))
+                        .path("token")
+                        .asString();
+
+        JsonNode marked = graph.post("/hidden", Map.of("hide", List.of("Person.last")));
+
+        assertThat(marked.path("properties").valueStream().map(JsonNode::asString))
+                .containsExactly("Initial.letter", "Person.last", "Person.name", "Person.share");
+        sql("UPDATE people SET last = '' WHERE id = 1");
+        var _ = graph.await("paused");
+        assertThat(server.get("/v1/sources").body()).contains("public.people[1]");
+        for (var answer :
+                List.of(
+                        server.cypher(agent, "g", "main", "RETURN 1"),
+                        server.ask(agent, "GET", "/v1/graphs", null))) {
+            assertThat(answer.body())
+                    .contains("the details need the right")
+                    .doesNotContain("public.people");
+        }
+        assertThat(server.ask(agent, "GET", "/v1/sources", null).body())
+                .doesNotContain("public.people");
+    }
+
+    @Test
+    void queryHidesWhatItCanReadWithoutNamingTheColumn() {
+        sql(SHOP);
+        FedGraph graph =
+                follow(
+                        "g",
+                        mapping(
+                                PEOPLE,
+                                query("Whole", "SELECT id, p::text AS x FROM people p")
+                                        .replace("'q'", "'a'"),
+                                query("Listed", "SELECT id, d AS x FROM people AS p (id, b, c, d)")
+                                        .replace("'q'", "'b'"),
+                                query(
+                                                "Plain",
+                                                "SELECT p.id, upper(p.first) AS x FROM public.people p WHERE p.org > 0")
+                                        .replace("'q'", "'c'"),
+                                query("Keyed", "SELECT DISTINCT org * 2 AS id FROM people")
+                                        .replace("'q'", "'d'")));
+
+        assertThat(
+                        graph.post("/hidden", Map.of("hide", List.of("Person.last")))
+                                .path("properties")
+                                .valueStream()
+                                .map(JsonNode::asString))
+                .containsExactly("Listed.x", "Person.last", "Whole.x");
+        assertThat(server.post("/v1/graphs/g/hidden", Map.of("hide", List.of("Person.org"))).body())
+                .contains("Keyed.id is a key");
+    }
+
+    @Test
     void logAndQueriesReportTheAnnotationsThatTheyDelete() {
         sql(SHOP);
         FedGraph graph =

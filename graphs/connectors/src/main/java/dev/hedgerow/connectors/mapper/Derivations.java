@@ -1,0 +1,172 @@
+package dev.hedgerow.connectors.mapper;
+
+import dev.hedgerow.connectors.MappedTables;
+import dev.hedgerow.connectors.TableMap;
+import dev.hedgerow.schema.HiddenProperties.Derivation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Finds the properties that a mapping computes from the columns of other properties. It goes by the
+ * names in the texts, and takes too many inputs rather than too few.
+ */
+public final class Derivations {
+    private static final String LETTER = "[\\p{L}\\p{N}_$]";
+
+    /** What takes all columns of a row without naming them. */
+    private static final Pattern WHOLE_ROW =
+            Pattern.compile("(?i)(select|distinct|,|\\.)\\s*\\*|\\b(table|natural)\\b");
+
+    /** What can follow a table in place of an alias. */
+    private static final String CLAUSE =
+            "(?:where|join|inner|left|right|full|cross|on|using|group|order|limit|having|union|except|intersect|window)(?!%s)"
+                    .formatted(LETTER);
+
+    private Derivations() {}
+
+    public static List<Derivation> of(MappedTables mapping) {
+        var all = new ArrayList<Derivation>();
+        for (TableMap table : mapping.all()) {
+            for (TableMap.Computed each : table.computed()) {
+                all.add(
+                        new Derivation(
+                                List.of(table.type() + "." + each.property()),
+                                properties(table, column -> names(each.expression(), table, column))
+                                        .toList()));
+            }
+            table.query()
+                    .map(text -> unquoted(text + " ; " + table.nextQuery().orElse("")))
+                    .ifPresent(text -> all.addAll(ofQuery(mapping, table, text)));
+        }
+        all.removeIf(each -> each.inputs().isEmpty() || each.outputs().isEmpty());
+        return all;
+    }
+
+    /** A database does not tell which column of a result comes from which, so all count. */
+    private static List<Derivation> ofQuery(MappedTables mapping, TableMap query, String text) {
+        // A view can read any column.
+        boolean takesAll =
+                WHOLE_ROW.matcher(text).find()
+                        || query.reads().stream()
+                                .anyMatch(read -> mapping.find(read.table()).isEmpty());
+        List<TableMap> tables =
+                mapping.tables().stream().filter(table -> reads(query, text, table)).toList();
+        var inputs = new ArrayList<String>();
+        for (TableMap table : tables) {
+            boolean isWhole =
+                    takesAll || simpleNames(table).anyMatch(name -> usesRows(text, table, name));
+            properties(table, column -> isWhole || names(text, table, column)).forEach(inputs::add);
+        }
+        var all = new ArrayList<Derivation>();
+        all.add(
+                new Derivation(
+                        Stream.concat(
+                                        properties(query, column -> !query.key().contains(column)),
+                                        query.computed().stream()
+                                                .map(each -> query.type() + "." + each.property()))
+                                .toList(),
+                        inputs));
+        // Otherwise its key only finds the nodes of a table.
+        if (mapping.tables().stream().noneMatch(table -> table.type().equals(query.type()))) {
+            for (String key : query.key()) {
+                all.add(
+                        new Derivation(
+                                properties(query, key::equals).toList(),
+                                copiedBy(key, text, tables).orElse(inputs)));
+            }
+        }
+        return all;
+    }
+
+    /** The properties of the column that a result plainly selects; empty if it is computed. */
+    private static Optional<List<String>> copiedBy(
+            String result, String text, List<TableMap> tables) {
+        String name = Pattern.quote(unquoted(result));
+        if (pattern("\\)\\s*(as\\s+)?%s(?!%s)".formatted(name, LETTER)).matcher(text).find()) {
+            return Optional.empty();
+        }
+        return pattern(
+                        "(?:select|distinct|,)\\s*(?:%s+\\.)?(?:(%1$s+)\\s+(?:as\\s+)?)?%s\\s*(?:,|from\\b)"
+                                .formatted(LETTER, name))
+                .matcher(text)
+                .results()
+                .findFirst()
+                .map(item -> Objects.requireNonNullElse(item.group(1), result))
+                .filter(column -> tables.stream().anyMatch(table -> hasColumn(table, column)))
+                .map(column ->
+                        tables.stream()
+                                .flatMap(table ->
+                                        properties(table, each -> names(column, table, each)))
+                                .toList());
+    }
+
+    /** Whether a query uses a table, or an alias of it, other than to name one of its columns. */
+    private static boolean usesRows(String text, TableMap table, String name) {
+        Matcher declaration =
+                pattern(
+                                "\\b(?:from|join)\\s+(?:%s+\\.)?%s(?!%1$s)(?:\\s+(?:as\\s+)?(?!%s)(%1$s+))?(\\s*\\()?"
+                                        .formatted(LETTER, Pattern.quote(name), CLAUSE))
+                        .matcher(text);
+        List<MatchResult> declarations = declaration.results().toList();
+        String rest = declaration.replaceAll(" ");
+        // A list after an alias renames the columns by position.
+        return declarations.stream().anyMatch(each -> each.group(2) != null)
+                || Stream.concat(
+                                Stream.of(name),
+                                declarations.stream()
+                                        .flatMap(each -> Stream.ofNullable(each.group(1))))
+                        .flatMap(alias ->
+                                pattern(
+                                                "(?<!%s)%s(?!%1$s)(?:\\.(%1$s+))?"
+                                                        .formatted(LETTER, Pattern.quote(alias)))
+                                        .matcher(rest)
+                                        .results())
+                        .anyMatch(use -> use.group(1) == null || !hasColumn(table, use.group(1)));
+    }
+
+    private static boolean hasColumn(TableMap table, String name) {
+        return table.columns().stream().anyMatch(column -> names(name, table, column.name()));
+    }
+
+    private static Stream<String> simpleNames(TableMap table) {
+        return Stream.concat(Stream.of(table.table()), table.renamedTo().stream())
+                .map(name -> unquoted(name.substring(name.lastIndexOf('.') + 1)));
+    }
+
+    private static boolean reads(TableMap query, String text, TableMap table) {
+        return query.reads().stream().anyMatch(read -> read.table().equals(table.table()))
+                || simpleNames(table).anyMatch(name -> has(text, name));
+    }
+
+    private static Stream<String> properties(TableMap table, Predicate<String> column) {
+        return table.mapped().stream()
+                .filter(each -> column.test(each.name()))
+                .map(each -> table.type() + "." + each.property().orElseThrow());
+    }
+
+    private static boolean names(String text, TableMap table, String column) {
+        return has(text, column)
+                || table.otherName(column).filter(name -> has(text, name)).isPresent();
+    }
+
+    private static boolean has(String text, String word) {
+        return pattern("(?<!%s)%s(?!%1$s)".formatted(LETTER, Pattern.quote(unquoted(word))))
+                .matcher(unquoted(text))
+                .find();
+    }
+
+    private static String unquoted(String text) {
+        return text.replace("`", "").replace("\"", "");
+    }
+
+    private static Pattern pattern(String regex) {
+        return Pattern.compile(regex, Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE);
+    }
+}
