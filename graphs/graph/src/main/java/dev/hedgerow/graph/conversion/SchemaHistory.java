@@ -44,7 +44,7 @@ public final class SchemaHistory {
         return versions.apply(version);
     }
 
-    Schemas.Expressions expressions() {
+    public Schemas.Expressions expressions() {
         return expressions;
     }
 

@@ -6,7 +6,9 @@ import dev.hedgerow.graph.baseline.Baseline;
 import dev.hedgerow.graph.baseline.Datasets;
 import dev.hedgerow.graph.baseline.RowParts;
 import dev.hedgerow.graph.storage.ErasedNodes;
+import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.schema.EntityType;
+import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Property;
 import java.util.HashMap;
 import java.util.Map;
@@ -53,6 +55,27 @@ final class IdentityChecks {
                                 "has the key from before a @convert, which made it "
                                         + datasets.rows.key(ref),
                                 "convert the keys of the files in the same way"));
+    }
+
+    /** Checks that the files offer no erased value of a row. */
+    void checkValues(MergedRow row, Map<Integer, Object> theirs) {
+        if (erased.isEmpty()) {
+            return;
+        }
+        TypeRowCodec codec = row.type.rows();
+        Map<?, ?> values =
+                codec.isOpen()
+                        ? OpenRow.of(theirs).properties()
+                        : TypeRowCodec.elements(codec.encode(theirs));
+        for (Object part : RowParts.differing(row.parts(theirs), row.parts(row.ours()))) {
+            Object value = values.get(part);
+            if (value != null && erased.has(row.ref(), part, value)) {
+                refusal.add(
+                        row,
+                        "has a value of '%s' that was erased".formatted(row.nameOf(part)),
+                        "correct the files, or let an administrator repeat that erasure with --allow-return");
+            }
+        }
     }
 
     /**

@@ -307,6 +307,7 @@ final class ImportMerge implements AutoCloseable {
         if (row.imported == null && !row.isInGraph()) {
             identities.checkNew(row, theirs);
         }
+        identities.checkValues(row, theirs);
         if (theirs.equals(row.base())) {
             return !request.overwrites()
                     ? row.ours()

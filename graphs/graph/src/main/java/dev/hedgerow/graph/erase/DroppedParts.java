@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds everything that has ever stored the values of the types and properties that a plan drops.
@@ -111,13 +112,51 @@ final class DroppedParts {
         return forms;
     }
 
-    /** The same under its newest name. */
+    /** The same under its newest name, with the dropped properties that it was computed from. */
     Set<PropertyRef> forms(PropertyRef property) {
+        EntityType last = newestWith(property);
+        var forms = new ArrayList<>(named(property));
+        for (int i = 0; i < forms.size(); i++) {
+            inputs(forms.get(i))
+                    .map(this::named)
+                    .filter(input -> !hasAny(last, input))
+                    .flatMap(Set::stream)
+                    .filter(form -> !forms.contains(form))
+                    .forEach(forms::add);
+        }
+        return new LinkedHashSet<>(forms);
+    }
+
+    private Set<PropertyRef> named(PropertyRef property) {
+        return forms(property, newestWith(property).shape().property(property.number()).name());
+    }
+
+    private EntityType newestWith(PropertyRef property) {
         return history.of(property.type()).reversed().stream()
-                .flatMap(type -> type.shape().find(property.number()).stream())
+                .filter(type -> hasAny(type, Set.of(property)))
                 .findFirst()
-                .map(each -> forms(property, each.name()))
                 .orElseThrow();
+    }
+
+    private Stream<PropertyRef> inputs(PropertyRef result) {
+        RowDefinition shape = newestWith(result).shape();
+        RowDefinition.Conversion conversion = shape.conversions().get(result.number());
+        if (conversion == null) {
+            return Stream.empty();
+        }
+        return history.versions().stream()
+                .filter(schema -> schema.version() == conversion.from())
+                .flatMap(schema ->
+                        history.numbers(result.type()).stream()
+                                .flatMap(type -> schema.find(type).stream()))
+                .flatMap(owner ->
+                        conversion
+                                .inputs(
+                                        owner,
+                                        shape.property(result.number()),
+                                        graph.history().expressions())
+                                .stream()
+                                .map(number -> new PropertyRef(owner.number(), number)));
     }
 
     /** The pairs of properties of which one has got the values of the other. */

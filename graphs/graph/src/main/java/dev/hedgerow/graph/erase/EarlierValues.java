@@ -4,6 +4,7 @@ import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.baseline.Baseline;
 import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchRecord;
+import dev.hedgerow.graph.storage.ErasedNodes;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.graph.storage.Ref;
@@ -14,6 +15,7 @@ import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.OpenValues;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.store.Key;
+import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Tuple;
 import java.util.Arrays;
 import java.util.Collections;
@@ -25,6 +27,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +38,9 @@ import org.jspecify.annotations.Nullable;
  * the present value.
  */
 final class EarlierValues {
+    /** That one transaction remembers. */
+    private static final int VALUES_MAX = 1_000;
+
     private final GraphContext graph;
     private final TypeHistory schemas;
     private final StoredRows stored;
@@ -190,6 +197,37 @@ final class EarlierValues {
                     }
                 });
         return remaining;
+    }
+
+    /** Keeps imports from setting the values again, or else lifts the earlier bans of the rows. */
+    void remember(boolean mayReturn) {
+        for (Ref row : selected.keySet()) {
+            if (mayReturn) {
+                change((tx, erased) -> erased.values(row).forEach(tx::delete));
+            } else {
+                stored.of(row)
+                        .flatMap(version -> lost(row, version).entrySet().stream())
+                        .gather(Gatherers.windowFixed(VALUES_MAX))
+                        .forEach(some ->
+                                change((tx, erased) ->
+                                        some.forEach(each ->
+                                                tx.put(
+                                                        erased.key(
+                                                                row,
+                                                                each.getKey(),
+                                                                each.getValue()),
+                                                        Tuple.of()))));
+            }
+        }
+    }
+
+    private void change(BiConsumer<Transaction, ErasedNodes> work) {
+        var _ =
+                graph.store()
+                        .transact(tx -> {
+                            work.accept(tx, new ErasedNodes(tx.snapshot(), graph.id()));
+                            return true;
+                        });
     }
 
     /** The strings that go. */

@@ -28,6 +28,7 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.SchemaStep;
+import dev.hedgerow.store.Key;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Tuple;
@@ -124,8 +125,14 @@ public final class Eraser {
                         .filter(erased::has)
                         .toList();
         returning.forEach(node -> tx.delete(erased.key(node)));
+        List<Key> values =
+                subject(tx).filter(Subject::mayReturn).stream()
+                        .flatMap(each -> each.earlier().stream())
+                        .flatMap(each -> erased.values(each.row()).stream())
+                        .toList();
+        values.forEach(tx::delete);
         tx.erase(ErasureKeys.subject(graph.id(), id), upTo);
-        return returning.size();
+        return returning.size() + values.size();
     }
 
     /** See {@code Erasure.plan}. */
@@ -206,6 +213,8 @@ public final class Eraser {
             // Keys and names are stored first, because the rows that have them will be gone.
             var _ = graph.store().transact(tx -> plan(tx, subject));
             remember(subject, stored);
+            new EarlierValues(graph, schemas(), stored, subject.earlier())
+                    .remember(subject.mayReturn());
             scrub(subject, actor, progress, waiting);
             next = subject.next();
         }

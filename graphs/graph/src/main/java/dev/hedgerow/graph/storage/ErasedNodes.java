@@ -4,17 +4,21 @@ import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.storage.Ref.NodeRef;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HashKey;
+import dev.hedgerow.schema.OpenValues;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Tuple;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
- * The erased nodes that imports and pushes must not create again. Only a keyed hash of each is
- * stored.
+ * The erased nodes that imports and pushes must not create again, and the erased values that
+ * imports must not set again. Only a keyed hash of each is stored.
  */
 public final class ErasedNodes {
     private static final long PURPOSE = 0x6572617365L;
+    private static final String VALUES = "v";
 
     private final Reader reader;
     private final GraphId graph;
@@ -43,8 +47,41 @@ public final class ErasedNodes {
 
     /** The row that remembers a node. */
     public Key key(NodeRef node) {
-        byte[] bytes = Tuple.of(node.type(), node.key()).encode();
-        return GraphKeys.GRAPH.key(graph.value(), "eb", key.hash(bytes, 0, bytes.length));
+        return GraphKeys.GRAPH.key(graph.value(), "eb", hash(Tuple.of(node.type(), node.key())));
+    }
+
+    /**
+     * The row that remembers a value.
+     *
+     * @param part the number of a property with its stored element, or its name in an open graph
+     */
+    public Key key(Ref row, Object part, Object value) {
+        Object stored = part instanceof Integer ? value : OpenValues.canonical(value);
+        return GraphKeys.GRAPH.key(
+                graph.value(), "eb", VALUES, hash(row), hash(Tuple.of(hash(row), part, stored)));
+    }
+
+    public boolean has(Ref row, Object part, Object value) {
+        return reader.get(key(row, part, value)).isPresent();
+    }
+
+    /** The rows that remember values of a node or relationship. */
+    public List<Key> values(Ref row) {
+        var keys = new ArrayList<Key>();
+        reader.stream(
+                        KeyRange.below(
+                                GraphKeys.GRAPH, Tuple.of(graph.value(), "eb", VALUES, hash(row))))
+                .forEach(entry -> keys.add(entry.key()));
+        return keys;
+    }
+
+    private long hash(Ref row) {
+        return hash(Tuple.of(row.type(), row.tuple().encode()));
+    }
+
+    private long hash(Tuple tuple) {
+        byte[] bytes = tuple.encode();
+        return key.hash(bytes, 0, bytes.length);
     }
 
     /** What to do about such a node. */

@@ -241,6 +241,19 @@ final class ErasureQueryTest {
         assertThat(graph.post("/find", withoutStreet).get("rows")).hasSize(1);
     }
 
+    @Test
+    void droppedInputsOfAComputedPropertyGoToo() {
+        String first = create(false);
+        new FedGraph(server, "shop")
+                .editSchema("street: String @index", "label: String @convert(\"street + total\")");
+        query("main", "MATCH (i:Invoice {id: 1}) SET i.label = 'anonymous', i.total = 6");
+
+        erase(Map.of("cypher", "MATCH (i:Invoice {id: 1}) RETURN {row: i, earlier: ['label']}"));
+
+        assertThat(files(STREET)).isEmpty();
+        assertThat(rows(first, ALL)).contains("Invoice1:-=5", "Invoice2:Elm Road=7");
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void erasureThatFindsNothingChangesNothing(boolean isOpen) {

@@ -376,6 +376,37 @@ final class DatasetTest {
         assertThat(graph.query(ALL)).contains(secret);
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void importRefusesAnErasedValueUntilItIsAllowed(Kind kind) {
+        ImportedGraph graph = create(kind);
+        String secret = "Zq9xW7vK" + serial;
+        String rows = "1,%s,30 2,Bob,40".formatted(secret);
+        sync(graph, "1,Ann,30 2,Bob,40");
+        sync(graph, rows);
+        graph.query("MATCH (p {id: 1}) SET p.name = %s".formatted(kind.isOpen() ? "null" : "''"));
+        Consumer<Boolean> erase =
+                mayReturn ->
+                        server.ended(
+                                graph.post(
+                                                "/erase",
+                                                Map.of(
+                                                        "cypher",
+                                                        "MATCH (p {id: 1}) RETURN {row: p, earlier: ['name']}",
+                                                        "allowReturn",
+                                                        mayReturn))
+                                        .get("id")
+                                        .asString());
+
+        erase.accept(false);
+
+        assertThat(graph.load(SYNC, FILE, people(rows)).body())
+                .contains("'name' that was erased", "--allow-return");
+        assertThat(FileSearch.filesWith(server.data(), secret)).isEmpty();
+        erase.accept(true);
+        assertThat(graph.load(SYNC, FILE, people(rows)).body()).doesNotContain("was erased");
+    }
+
     @Test
     void droppedTypeReturnsWithAnotherKey() {
         ImportedGraph graph = create(Kind.TYPED);
