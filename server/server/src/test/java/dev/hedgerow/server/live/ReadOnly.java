@@ -40,6 +40,7 @@ public final class ReadOnly {
     /** They need no idempotency key, because a repetition has the same effect. */
     public static final Set<String> REPEATABLE =
             Set.of(
+                    "/v1/graphs/{graph}/hidden",
                     "/v1/graphs/{graph}/lock",
                     "/v1/graphs/{graph}/pull",
                     "/v1/graphs/{graph}/push",

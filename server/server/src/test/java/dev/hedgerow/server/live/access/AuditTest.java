@@ -285,7 +285,8 @@ final class AuditTest {
         leaves(
                 "create a graph",
                 "POST /graphs",
-                "{'name': 'made', 'schema': 'node A { k: I64 @key }'}");
+                "{'name': 'made', 'schema': 'node A { k: I64 @key  v: I64? }'}");
+        leaves("change hidden properties", "POST /graphs/made/hidden", "{'hide': ['A.v']}");
         leaves("fork a graph", "POST /graphs/g/fork", "{'name': 'forked'}");
         String base = server.get("/v1/graphs/g/branches/main").text("commit");
         leaves("open a review", "POST /graphs/g/pushes?branch=b&base=" + base, Requests.patch("X"));
