@@ -132,7 +132,7 @@ public final class Eraser {
                         .toList();
         values.forEach(tx::delete);
         tx.erase(ErasureKeys.subject(graph.id(), id), upTo);
-        return returning.size() + values.size();
+        return (long) returning.size() + values.size();
     }
 
     /** See {@code Erasure.plan}. */
