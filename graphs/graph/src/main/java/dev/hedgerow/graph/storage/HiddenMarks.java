@@ -11,9 +11,9 @@ import dev.hedgerow.store.Key;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Tuple;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /** Finds what the marks of a graph hide, from all versions of its schema. Thread-safe. */
@@ -23,10 +23,15 @@ public final class HiddenMarks {
 
     private static final int GRAPHS_MAX = 1_000;
 
-    private record Version(
-            GraphId graph, List<String> marks, Key newestSchema, List<Derivation> derivations) {}
+    private record Inputs(GraphId graph, List<String> marks, List<Derivation> derivations) {}
 
-    private final Cache<Version, HiddenProperties> resolved =
+    /**
+     * @param next the key of the next schema version, which outdates it. Versions are consecutive,
+     *     and a lookup costs less than a scan
+     */
+    private record Resolved(HiddenProperties hidden, Key next) {}
+
+    private final Cache<Inputs, Resolved> resolved =
             Caffeine.newBuilder().maximumSize(GRAPHS_MAX).executor(Runnable::run).build();
     private final Schemas.Expressions expressions;
 
@@ -49,25 +54,21 @@ public final class HiddenMarks {
         if (marks.isEmpty()) {
             return HiddenProperties.NONE;
         }
-        var version =
-                new Version(
-                        graph,
-                        marks,
-                        reader.scan(GraphKeys.schemas(graph), 1, Reader.Direction.DESCENDING)
-                                .getFirst()
-                                .key(),
-                        derivations(reader, graph));
-        HiddenProperties known = resolved.getIfPresent(version);
-        if (known == null) {
-            var schemas = new HashMap<Integer, Schema>();
+        var inputs = new Inputs(graph, marks, derivations(reader, graph));
+        Resolved known = resolved.getIfPresent(inputs);
+        if (known == null || reader.get(known.next()).isPresent()) {
+            var schemas = new TreeMap<Integer, Schema>();
             for (Reader.Entry row : reader.stream(GraphKeys.schemas(graph))) {
                 Schema schema = Schemas.decode(row.tuple());
                 schemas.put(schema.version(), schema);
             }
-            known = HiddenProperties.of(marks, version.derivations(), schemas, expressions);
-            resolved.put(version, known);
+            known =
+                    new Resolved(
+                            HiddenProperties.of(marks, inputs.derivations(), schemas, expressions),
+                            GraphKeys.schema(graph, schemas.lastKey() + 1));
+            resolved.put(inputs, known);
         }
-        return known;
+        return known.hidden();
     }
 
     /** Adds derivations. They are never removed, because the history keeps their outputs. */
