@@ -17,11 +17,11 @@ class MainTest {
     private static final Set<String> VERBS =
             Set.of(
                     "Add", "Back", "Bring", "Cancel", "Check", "Choose", "Close", "Count", "Create",
-                    "Delete", "Erase", "Loosen", "Manage", "Explain", "Export", "Find", "Follow",
-                    "Forget", "Free", "Give", "Insert", "Keep", "Let", "Limit", "List", "Load",
-                    "Merge", "Migrate", "Move", "Open", "Pin", "Print", "Read", "Rename", "Resolve",
-                    "Return", "Revoke", "Run", "Serve", "Set", "Show", "Sign", "Start", "Undo",
-                    "Wake", "Write");
+                    "Delete", "Erase", "Loosen", "Manage", "Explain", "Export", "Hide", "Find",
+                    "Follow", "Forget", "Free", "Give", "Insert", "Keep", "Let", "Limit", "List",
+                    "Load", "Merge", "Migrate", "Move", "Open", "Pin", "Print", "Read", "Rename",
+                    "Resolve", "Return", "Revoke", "Run", "Serve", "Set", "Show", "Sign", "Start",
+                    "Undo", "Wake", "Write");
 
     private final AnsweringServer server = new AnsweringServer();
 

@@ -108,12 +108,10 @@ public record PropertyMarks(Engine engine, Authorizer authorizer, Graph graph) {
         var rest = new TreeSet<>(marks);
         for (String mark : shown) {
             List<String> properties = properties(reader, List.of(mark));
-            if (!resolve(reader, marks).marks().contains(mark)
-                    && marks.stream()
-                            .noneMatch(each ->
-                                    !properties.isEmpty()
-                                            && properties(reader, List.of(each))
-                                                    .equals(properties))) {
+            // A property that is visible already is no error, so that a client can repeat this.
+            if (!main().isOpen()
+                    && !marks.contains(mark)
+                    && !resolve(reader, List.of(mark)).matchesAny()) {
                 throw Call.invalid(
                         "Cannot unhide %s: the marks of %s are %s"
                                 .formatted(

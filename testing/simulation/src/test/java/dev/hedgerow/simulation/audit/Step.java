@@ -3,6 +3,7 @@ package dev.hedgerow.simulation.audit;
 import static dev.hedgerow.api.AccessEndpoints.CREATE_TENANT;
 import static dev.hedgerow.api.AccessEndpoints.CREATE_TENANT_TOKEN;
 import static dev.hedgerow.api.AccessEndpoints.CREATE_TOKEN;
+import static dev.hedgerow.api.AccessEndpoints.HIDE_PROPERTIES;
 import static dev.hedgerow.api.AccessEndpoints.REVOKE_TOKEN;
 import static dev.hedgerow.api.BranchEndpoints.CHANGE_BRANCH;
 import static dev.hedgerow.api.BranchEndpoints.CREATE_BRANCH;
@@ -91,6 +92,14 @@ record Step(Endpoint<?, ?> endpoint, String request, List<String> actions) {
                             CREATE_GRAPH,
                             "{'name': 'g#', 'schema': 'node P { k: String @key  v: String }'}",
                             "create a graph"),
+                    of(
+                            HIDE_PROPERTIES,
+                            "{'graph': 'g#', 'body': {'hide': ['P.v']}}",
+                            "change hidden properties"),
+                    of(
+                            HIDE_PROPERTIES,
+                            "{'graph': 'g#', 'body': {'unhide': ['P.v']}}",
+                            "change hidden properties"),
                     of(
                             CHANGE_RULES,
                             "{'graph': 'g#', 'body': {'captions': {'P': 'v'}}}",

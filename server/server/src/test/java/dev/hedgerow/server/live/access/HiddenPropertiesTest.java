@@ -169,7 +169,8 @@ final class HiddenPropertiesTest {
         assertThat(change(path, "hide", "Person.id").body()).contains("is a key");
         assertThat(change(path, "hide", "Person.email", "Person.nane").body())
                 .contains("Did you mean Person.name?");
-        assertThat(change(path, "unhide", "Person.email").body()).contains("are none");
+        assertThat(change(path, "unhide", "Person.emial").body()).contains("are none");
+        ok(change(path, "unhide", "Person.email"));
         assertThat(server.get(path + "/hidden").json().path("marks")).isEmpty();
         ok(server.post("/v1/graphs", Map.of("name", "loose")));
         assertThat(ok(change("/v1/graphs/loose", "hide", "Person.emial")).toString())
