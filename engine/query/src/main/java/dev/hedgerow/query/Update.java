@@ -65,7 +65,7 @@ final class Update {
         this.executor = executor;
         this.call = call;
         this.workspace = workspace;
-        this.deletedEarlier = Set.copyOf(workspace.deletedTypes());
+        this.deletedEarlier = new HashSet<>(workspace.deletedTypes());
         this.access = access;
     }
 

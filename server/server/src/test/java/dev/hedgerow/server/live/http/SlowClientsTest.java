@@ -59,6 +59,7 @@ class SlowClientsTest {
                     "/stored-queries",
                     "/rules",
                     "/feedback",
+                    "/hidden",
                     "/release",
                     "/lock",
                     "/schedules",

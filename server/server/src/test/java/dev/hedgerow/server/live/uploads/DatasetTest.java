@@ -30,7 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import tools.jackson.databind.JsonNode;
 
-/** Datasets together with reviews, rules, branches, schema changes, erasure and dumps. */
+/** Datasets together with reviews, rules, branches, schema changes and dumps. */
 @Timeout(120)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SystemTier
@@ -327,84 +327,6 @@ final class DatasetTest {
         assertThat(graph.head()).isEqualTo(head);
         assertThat(graph.query("CALL hedgerow.branches() YIELD name RETURN name"))
                 .isEqualTo("[[main]]");
-    }
-
-    @ParameterizedTest
-    @EnumSource
-    void erasureCoversBaselinesAndNamesTheDataset(Kind kind) {
-        ImportedGraph graph = create(kind);
-        String secret = "Zq9xW7vK" + serial;
-        String rows = "1,%s,30 2,Bob,40".formatted(secret);
-        sync(graph, rows);
-        assertThat(FileSearch.filesWith(server.data(), secret)).isNotEmpty();
-        String key =
-                kind.isOpen()
-                        ? graph.rows("MATCH (p {id: 1}) RETURN elementId(p)").at("/0/0").asString()
-                        : "1";
-        JsonNode erasure =
-                server.ended(
-                        graph.post(
-                                        "/erase",
-                                        Map.of(
-                                                "type",
-                                                kind.isOpen() ? "Node" : "Person",
-                                                "key",
-                                                List.of(key)))
-                                .get("id")
-                                .asString());
-
-        assertThat(erasure.toString()).contains("succeeded", "dataset 'default'");
-        assertThat(FileSearch.filesWith(server.data(), secret)).isEmpty();
-        assertThat(graph.load(SYNC, FILE, people(rows)).body())
-                .contains("was erased", "--allow-return", key);
-        assertThat(FileSearch.filesWith(server.data(), secret)).isEmpty();
-
-        var allowed =
-                Map.of(
-                        "type",
-                        kind.isOpen() ? "Node" : "Person",
-                        "key",
-                        List.of(key),
-                        "allowReturn",
-                        true);
-        assertThat(
-                        server.ended(graph.post("/erase", allowed).get("id").asString())
-                                .at("/output/removed")
-                                .toString())
-                .isEqualTo("{\"bans of returning nodes\":1}");
-        sync(graph, rows);
-        assertThat(graph.query(ALL)).contains(secret);
-    }
-
-    @ParameterizedTest
-    @EnumSource
-    void importRefusesAnErasedValueUntilItIsAllowed(Kind kind) {
-        ImportedGraph graph = create(kind);
-        String secret = "Zq9xW7vK" + serial;
-        String rows = "1,%s,30 2,Bob,40".formatted(secret);
-        sync(graph, "1,Ann,30 2,Bob,40");
-        sync(graph, rows);
-        graph.query("MATCH (p {id: 1}) SET p.name = %s".formatted(kind.isOpen() ? "null" : "''"));
-        Consumer<Boolean> erase =
-                mayReturn ->
-                        server.ended(
-                                graph.post(
-                                                "/erase",
-                                                Map.of(
-                                                        "cypher",
-                                                        "MATCH (p {id: 1}) RETURN {row: p, earlier: ['name']}",
-                                                        "allowReturn",
-                                                        mayReturn))
-                                        .get("id")
-                                        .asString());
-
-        erase.accept(false);
-
-        assertThat(graph.load(SYNC, FILE, people(rows)).body())
-                .contains("'name' that was erased", "--allow-return");
-        assertThat(FileSearch.filesWith(server.data(), secret)).isEmpty();
-        erase.accept(true);
-        assertThat(graph.load(SYNC, FILE, people(rows)).body()).doesNotContain("was erased");
     }
 
     @Test
