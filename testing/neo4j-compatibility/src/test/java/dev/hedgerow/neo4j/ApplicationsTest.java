@@ -93,7 +93,7 @@ final class ApplicationsTest {
 
     private static ProcessBuilder python(String environment, String script) {
         Path python = MODULE.resolve("target", environment, "bin/python");
-        assumeTrue(Files.exists(python), "there is no Python 3.11 or later with 'venv'");
+        assumeTrue(Files.exists(python), "there is no Python 3.14 with 'venv'");
         return PythonCommand.of(python, "python/" + script).directory(MODULE.toFile());
     }
 

@@ -131,7 +131,7 @@ final class ShutdownTest {
 
     private static Process python(List<PackagedServer> members) throws IOException {
         Path python = Repository.file("testing/compatibility").resolve("target/python/bin/python");
-        assumeTrue(Files.exists(python), "there is no Python 3.10 or later with 'venv'");
+        assumeTrue(Files.exists(python), "there is no Python 3.14 or later with 'venv'");
         var script = PythonCommand.of(python, "python/keep_writing.py").directory(MODULE.toFile());
         members.forEach(each -> script.command().add(each.url()));
         script.environment().put("HEDGEROW_TOKEN", members.getFirst().token().orElseThrow());
