@@ -321,7 +321,7 @@
             <configuration>
               <rules>
                 <requireJavaVersion><version>[25,26)</version></requireJavaVersion>
-                <requireMavenVersion><version>[3.8.7,)</version></requireMavenVersion>
+                <requireMavenVersion><version>[3.10,)</version></requireMavenVersion>
                 <dependencyConvergence/>
                 <banDuplicatePomDependencyVersions/>
                 <bannedDependencies>

@@ -1,10 +1,11 @@
 # From the root of the repository: docker build --file dist/Dockerfile --tag hedgerow .
 ARG BASE=debian:13-slim
+ARG BUILD_BASE=python:3.15-slim-trixie
 
-FROM $BASE AS build
+FROM $BUILD_BASE AS build
 # With --build-arg ARCHIVE=dist/target/hedgerow-….tar.gz, the image has that archive, and nothing is compiled.
 ARG ARCHIVE
-RUN [ -n "$ARCHIVE" ] || { apt-get update && apt-get install --yes --no-install-recommends ca-certificates curl python3-venv; }
+RUN [ -n "$ARCHIVE" ] || { apt-get update && apt-get install --yes --no-install-recommends ca-certificates curl libatomic1; }
 WORKDIR /source
 COPY . .
 RUN archive=${ARCHIVE:-$(./hedgerow package)} \

@@ -31,7 +31,14 @@ jobs:
       - &node
         uses: actions/setup-node@v5
         with:
-          node-version: 22
+          node-version: 26
+      - &python
+        uses: actions/setup-python@v6
+        with:
+          # The last is the default. Some libraries of the tests need the first, which .python-version names.
+          python-version: |
+            3.14
+            3.15
       - run: ./hedgerow build --tests
       # The class paths of the tests name these absolute paths, and an artifact alone would lose modes and times.
       - run: tar --create --zstd --format=posix --absolute-names --file "$RUNNER_TEMP/build.tar.zst" "$PWD" ~/.m2/repository
@@ -49,6 +56,7 @@ jobs:
     steps:
       - *java
       - *node
+      - *python
       - &download
         uses: actions/download-artifact@v5
         with:
@@ -77,6 +85,7 @@ jobs:
     steps:
       - *java
       - *node
+      - *python
       - *download
       - *unpack
       - name: Test

@@ -29,7 +29,10 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-python@v6
         with:
-          python-version: '3.13'
+          python-version: '3.15'
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 26
       - name: Install the pinned JDK
         run: |
           root=$PWD
@@ -79,7 +82,7 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-python@v6
         with:
-          python-version: '3.13'
+          python-version: '3.15'
       - uses: actions/setup-java@v5
         with:
           distribution: temurin

@@ -18,6 +18,9 @@ jobs:
       pages: read
     steps:
       - uses: actions/checkout@v5
+      - uses: actions/setup-python@v6
+        with:
+          python-version: '3.15'
       - id: pages
         uses: actions/configure-pages@v5
       - run: ./hedgerow docs --url "$URL/"

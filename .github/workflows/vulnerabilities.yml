@@ -23,7 +23,7 @@ jobs:
           java-version: 25
       - uses: actions/setup-node@v5
         with:
-          node-version: 22
+          node-version: 26
       - name: Build the distribution and its SBOM
         run: ./mvnw -B -Dformat=skip -Dmaven.test.skip=true --activate-profiles sbom --projects dist --also-make package
       - uses: google/osv-scanner-action/osv-scanner-action@v2.3.8

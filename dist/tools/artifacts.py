@@ -201,7 +201,7 @@ def dist_info(name: str, version: str, metadata: list[str], entry_points: str = 
     tag, _ = PLATFORMS[MACHINE]
     head = ["Metadata-Version: 2.4", f"Name: {name}", f"Version: {version}"]
     texts = {
-        "METADATA": [*head, "Requires-Python: >=3.10", *metadata],
+        "METADATA": [*head, "Requires-Python: >=3.14", *metadata],
         "WHEEL": ["Wheel-Version: 1.0", "Root-Is-Purelib: false", f"Tag: py3-none-{tag}"],
     }
     if name == "hedgerow":

@@ -1,18 +1,17 @@
 # shellcheck shell=bash disable=SC2154
 # Finds JDK 25, Maven and Node.js for ./hedgerow, which defines $root, say and die. What the machine lacks is
-# installed into .toolchain: from conda-forge if micromamba is on the path, otherwise from its maker.
+# installed into .toolchain: the JDK and Node.js from conda-forge if micromamba is on the path, all else from its maker.
 # Nothing is used before its checksum is verified.
 
 toolchain=$root/.toolchain
 
 conda_jdk='openjdk==25.0.2=h1602c4f_26[sha256=703aa71462f1b7b8804e1ba6f2663073c47808c693e8a912eb0ce3191ebe90fb]'
-conda_maven='maven==3.9.16=ha770c72_0[sha256=47251ad1bf1dd44ecc72f088ef12423af355eea717f92236708608b5809b3c61]'
-conda_node='nodejs==22.22.3=h273caaf_0[sha256=9516dbc3101c01d319286f4d8c51623b9ff7484614aafa66edcb35eccfef0b85]'
+conda_node='nodejs==26.10.0=ha5cdc1e_0[sha256=ea1ae98c7352198d6d6a4027f4a60d2b634e05d5fd6f0b97e72fc6c16712b2c7]'
 temurin_release=https://github.com/adoptium/temurin25-binaries/releases/download/jdk-25.0.3%2B9
 temurin_version=25.0.3_9
-maven_archive=https://archive.apache.org/dist/maven/maven-3/3.9.16/binaries/apache-maven-3.9.16-bin.tar.gz
-maven_sha256=80ffca22aed9e8b9713a232f3394fd81d7f20322df75efdb2b047dbd3e3a23bb
-node_release=https://nodejs.org/dist/v22.20.0/node-v22.20.0
+maven_archive=https://archive.apache.org/dist/maven/maven-3/3.10.3/binaries/apache-maven-3.10.3-bin.tar.gz
+maven_sha256=b1700e1b386c37af31b844749c33b478b7074646af6bd7f399eede47538176a1
+node_version=v26.15.1
 
 is_jdk_25() {
     [[ -x $1/bin/javac ]] && grep -qs '^JAVA_VERSION="25[."]' "$1/release"
@@ -57,10 +56,10 @@ require_linkable_jdk() {
     find_jdk is_linkable || die "jlink cannot use the JDK in $toolchain: set JAVA_HOME to a JDK 25.0.3 or later with jmods"
 }
 
-# Sets $mvn to the first Maven of version 3.8.7 or later, or fails.
+# Sets $mvn to the first Maven of version 3.10 or later, or fails.
 find_maven() {
-    local version recent='Maven (3\.8\.[7-9]|3\.9\.|3\.[1-9][0-9]|4\.)'
-    for mvn in "$(command -v mvn)" "$toolchain"/{conda-maven/opt/maven,maven}/bin/mvn; do
+    local version recent='Maven (3\.[1-9][0-9]|4\.)'
+    for mvn in "$(command -v mvn)" "$toolchain/maven/bin/mvn"; do
         [[ -x $mvn ]] || continue
         version=$("$mvn" -B --version 2>/dev/null) || continue
         [[ $version =~ $recent ]] && return 0
@@ -70,21 +69,17 @@ find_maven() {
 
 require_maven() {
     if ! find_maven; then
-        if can_use_conda; then
-            install_from_conda conda-maven "$conda_maven" --no-deps
-        else
-            install_archive maven "$maven_archive" "$maven_sha256"
-        fi
+        install_archive maven "$maven_archive" "$maven_sha256"
         find_maven || die "the Maven in $toolchain does not start: delete the directory and try again"
     fi
     trust_system_authorities
 }
 
 has_node() {
-    command -v npm >/dev/null && node -e 'process.exit(parseInt(process.versions.node) >= 20 ? 0 : 1)' 2>/dev/null
+    command -v npm >/dev/null && node -e 'process.exit(parseInt(process.versions.node) >= 26 ? 0 : 1)' 2>/dev/null
 }
 
-# Puts Node.js 20 or later and its npm on the path.
+# Puts Node.js 26 or later and its npm on the path.
 require_node() {
     local bundle
     has_node && return
@@ -149,14 +144,16 @@ install_temurin() {
 }
 
 install_node() {
-    local platform sum
+    local release=https://nodejs.org/dist/$node_version platform archive sum
     case $(uname -sm) in
-        'Linux x86_64') platform=linux-x64 sum=eeaccb0378b79406f2208e8b37a62479c70595e20be6b659125eb77dd1ab2a29 ;;
-        'Linux aarch64') platform=linux-arm64 sum=4181609e03dcb9880e7e5bf956061ecc0503c77a480c6631d868cb1f65a2c7dd ;;
-        'Darwin arm64') platform=darwin-arm64 sum=cc04a76a09f79290194c0646f48fec40354d88969bec467789a5d55dd097f949 ;;
-        *) die "there is no Node.js for $(uname -sm) to download: install version 20 or later, with npm" ;;
+        'Linux x86_64') platform=linux-x64 ;;
+        'Linux aarch64') platform=linux-arm64 ;;
+        'Darwin arm64') platform=darwin-arm64 ;;
+        *) die "there is no Node.js for $(uname -sm) to download: install version 26 or later, with npm" ;;
     esac
-    install_archive node "$node_release-$platform.tar.gz" "$sum"
+    archive=node-$node_version-$platform.tar.gz
+    sum=$(download "$release/SHASUMS256.txt" | sed -n "s/  $archive\$//p")
+    install_archive node "$release/$archive" "$sum"
 }
 
 # Unpacks the archive at $2 into the directory $1, if its SHA-256 is $3.
@@ -182,6 +179,6 @@ download() {
     elif command -v wget >/dev/null; then
         wget --quiet -O - "$1"
     else
-        die "downloading $1 needs curl, wget or micromamba: install one of them"
+        die "downloading $1 needs curl or wget: install one of them"
     fi || die "could not download $1: check the network, or install JDK 25, Maven and Node.js yourself"
 }

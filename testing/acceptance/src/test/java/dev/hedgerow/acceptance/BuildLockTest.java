@@ -31,7 +31,7 @@ final class BuildLockTest {
             "bash cat dirname find mkdir mv nice rm tee touch grep sed perl";
     private static final String MAVEN =
             """
-            [[ $2 != --version ]] || exec cat <<<'Maven 3.9.0'
+            [[ $2 != --version ]] || exec cat <<<'Maven 3.10.0'
             echo '[INFO] Building in-maven 1 [1/1]'
             while read -r command; do $command </dev/null || exit; done
             """;
@@ -136,7 +136,7 @@ final class BuildLockTest {
 
     @Test
     void serverHoldsNoLockAfterItsBuild() throws IOException {
-        script("bin/mvn", "echo 'Maven 3.9.0'; echo '[INFO] Building in-maven 1 [1/1]'");
+        script("bin/mvn", "echo 'Maven 3.10.0'; echo '[INFO] Building in-maven 1 [1/1]'");
         Process server = start("up");
         assertThat(nextStep(server)).contains("in-maven");
         assertThat(nextStep(server)).contains("serving");

@@ -79,6 +79,26 @@ final class ToolchainTest {
     }
 
     @Test
+    void nodeIsVerifiedWithTheListOfItsRelease() throws IOException {
+        String network =
+                """
+                uname() { echo 'Linux x86_64'; }
+                curl() {
+                    [[ $* == *SHASUMS256.txt ]] || { cat jdk.tar.gz; return; }
+                    echo "0  node-$node_version-linux-arm64.tar.gz"
+                    echo "$(%s)  node-$node_version-linux-x64.tar.gz"
+                }
+                install_node
+                """;
+
+        assertThat(install(network.formatted("echo 1"))).contains("instead of 1,");
+        assertThat(clone.resolve(".toolchain")).isEmptyDirectory();
+
+        var _ = install(network.formatted("openssl dgst -sha256 -r jdk.tar.gz | cut -c-64"));
+        assertThat(clone.resolve(".toolchain/node/release")).exists();
+    }
+
+    @Test
     void installedLinkFindsTheCloneAndReplacesNoFile() throws IOException {
         String script = Repository.file("hedgerow").toString();
         Path link = clone.resolve("my bin/hedgerow");

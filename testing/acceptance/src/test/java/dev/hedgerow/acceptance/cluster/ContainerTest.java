@@ -60,7 +60,8 @@ final class ContainerTest {
                                         .formatted(Repository.file("dist/tools/package"), target)));
         programs.run(
                 ("podman build --format docker --network host --layers=false --ulimit nofile=4096 --ulimit nproc=4096"
-                                + " --file '%1$s' --ignorefile '%1$s.dockerignore' --tag %2$s --build-arg BASE=%2$s-base --build-arg ARCHIVE=%3$s context")
+                                + " --file '%1$s' --ignorefile '%1$s.dockerignore' --tag %2$s --build-arg BASE=%2$s-base"
+                                + " --build-arg BUILD_BASE=%2$s-base --build-arg ARCHIVE=%3$s context")
                         .formatted(
                                 Repository.file("dist/Dockerfile"),
                                 NAME,
