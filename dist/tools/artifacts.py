@@ -28,7 +28,7 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parents[2]
 POM = (ROOT / "pom.xml").read_text("utf-8")
 VERSION = re.findall(r"^  <version>(.*)</version>", POM, re.MULTILINE)[0]
-TIME = datetime.fromisoformat(re.findall(r"outputTimestamp>(.*)Z<", POM)[0] + "+00:00")
+TIME = datetime.fromisoformat(re.findall(r"outputTimestamp>(.*)<", POM)[0])
 # PyPI rejects local versions, so no third-party package can satisfy a dependency on ours.
 WHEEL_VERSION = VERSION.replace("-SNAPSHOT", "+snapshot")
 CLIENT_VERSION = "clients/python/src/hedgerow/_version.py"

@@ -7,7 +7,7 @@ import base64
 import io
 import sys
 from collections.abc import Callable
-from datetime import date, datetime, time, timedelta, timezone
+from datetime import UTC, date, datetime, time, timedelta
 from decimal import Decimal
 from pathlib import Path
 from typing import Any
@@ -128,7 +128,7 @@ VALUES: dict[str, tuple[Any, Any]] = {
     "map": (pa.map_(pa.string(), pa.int64()), [("a", 1)]),
     "null": (pa.null(), None),
 }
-EPOCH = datetime(1970, 1, 1, tzinfo=timezone.utc)
+EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
 
 
 def is_equal(given: Any, found: Any) -> bool:

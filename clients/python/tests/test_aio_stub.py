@@ -26,8 +26,7 @@ HEAD = '''\
 import builtins
 from collections.abc import AsyncIterator, Awaitable, Generator
 from contextlib import AbstractAsyncContextManager
-from typing import Generic, TypeVar
-from typing_extensions import Self
+from typing import Generic, Self, TypeVar
 from ._workers import Outcome as Outcome, outcome as outcome
 {imports}
 
@@ -117,7 +116,9 @@ def imports(text: str) -> str:
                     origins.setdefault(each.name, f"from {source} import {each.name}")
         for node in module.body:
             name = ast.unparse(node.targets[0]) if isinstance(node, ast.Assign) else ""
-            if name := getattr(node, "name", name):
+            if isinstance(node, ast.TypeAlias):
+                origins[node.name.id] = f"from .{file.stem} import {node.name.id}"
+            elif name := getattr(node, "name", name):
                 origins[name] = f"from .{file.stem} import {name}"
     names = (each for each in ast.walk(ast.parse(text)) if isinstance(each, ast.Name))
     used = {each.id for each in names if isinstance(each.ctx, ast.Load)}

@@ -4,8 +4,7 @@ from __future__ import annotations
 
 import pickle
 import subprocess
-import sys
-from datetime import date, datetime, timezone
+from datetime import UTC, date, datetime
 from decimal import Decimal
 from pathlib import Path
 from typing import Any
@@ -23,7 +22,7 @@ duck = [dict(zip(found.columns, row)) for row in found.fetchall()]
 pickle.dump((pyarrow.parquet.read_table(folder).to_pylist(), duck), sys.stdout.buffer)
 """
 
-TIME = datetime(1969, 12, 31, 23, 59, 59, 999999, timezone.utc)
+TIME = datetime(1969, 12, 31, 23, 59, 59, 999999, UTC)
 COLUMNS: dict[str, tuple[str, str, Any]] = {
     "text": ("String", "VARCHAR", 'a,"b"\n\U0001f600'),
     "empty": ("String", "VARCHAR", ""),
@@ -53,7 +52,6 @@ def read(folder: Path, sql: str = "") -> Any:
     return pickle.loads(subprocess.check_output([python, "-c", READ, folder, sql]))
 
 
-@pytest.mark.skipif(sys.version_info < (3, 11), reason="pyarrow and DuckDB need Python 3.11")
 def test_other_readers_see_equal_values(
     db: hedgerow.Client, server: Server, tmp_path: Path
 ) -> None:

@@ -6,7 +6,7 @@ import os
 import signal
 import subprocess
 import sys
-from datetime import date, datetime, time, timedelta, timezone
+from datetime import UTC, date, datetime, time, timedelta, timezone
 from decimal import Decimal
 from pathlib import Path
 from typing import Any
@@ -195,7 +195,7 @@ def test_parquet_keeps_its_types_in_an_open_graph(
         "id": "7",
         "day": NOON.date(),
         "local": NOON,
-        "instant": NOON.replace(tzinfo=timezone.utc),
+        "instant": NOON.replace(tzinfo=UTC),
         "time": NOON.time(),
         "days": [NOON.date()],
         "blob": b"b",

@@ -1,6 +1,6 @@
 from __future__ import annotations
 
-from datetime import date, datetime, timezone
+from datetime import UTC, date, datetime
 from decimal import Decimal
 from typing import Any
 
@@ -16,7 +16,7 @@ ROWS: dict[str, list[Any]] = {
     "visits": [2**60, None],
     "spent": [Decimal("1.50"), None],
     "born": [date(1990, 5, 1), None],
-    "seen": [datetime(2026, 1, 31, 12, tzinfo=timezone.utc), None],
+    "seen": [datetime(2026, 1, 31, 12, tzinfo=UTC), None],
     "score": [0.1, None],
     "active": [True, None],
     "tags": [["x", "y"], None],

@@ -1,7 +1,7 @@
 from __future__ import annotations
 
 import pickle
-from datetime import date, datetime, time, timedelta, timezone
+from datetime import UTC, date, datetime, time, timedelta, timezone
 from decimal import Decimal
 from typing import Any
 from zoneinfo import ZoneInfo
@@ -26,7 +26,7 @@ from hedgerow import Duration, Graph, Node, Path, Relationship
         "tea\n\u2028",
         Decimal("1.50"),
         date(2026, 1, 31),
-        datetime(2026, 1, 31, 12, 0, 0, 123456, timezone.utc),
+        datetime(2026, 1, 31, 12, 0, 0, 123456, UTC),
         datetime(2026, 7, 31, 12, tzinfo=ZoneInfo("Europe/Berlin")),
         datetime(2026, 1, 31, 12),
         time(12, 30),
@@ -60,7 +60,7 @@ def test_parameters_of_other_libraries(shop: Graph) -> None:
         5,
         [1, 2],
         [date(2026, 1, 1)],
-        datetime(2026, 1, 31, 12, tzinfo=timezone.utc),
+        datetime(2026, 1, 31, 12, tzinfo=UTC),
     )
     with pytest.raises(hedgerow.InvalidRequestError, match=r"\$a: object is not a type"):
         shop.query("RETURN $a", {"a": object()})

@@ -7,12 +7,12 @@ import sys
 from array import array
 from binascii import a2b_base64, b2a_base64
 from collections.abc import Mapping, Sequence
-from datetime import date, datetime, time, timedelta, tzinfo
+from datetime import UTC, date, datetime, time, timedelta, tzinfo
 from itertools import chain, compress
-from typing import Any, TypeAlias
+from typing import Any
 from zoneinfo import ZoneInfo
 
-from .values import UTC, decode, encode
+from .values import decode, encode
 
 _EPOCH = datetime(1970, 1, 1)
 _OFFSET = re.compile(r"(?:UTC|GMT|UT)?([+-]\d\d:\d\d(?::\d\d)?)")
@@ -73,8 +73,8 @@ class Packed:
         return time.fromisoformat(f"00:00{offset}").tzinfo if offset else ZoneInfo(str(self.zone))
 
 
-Column: TypeAlias = Packed | list[Any]
-Table: TypeAlias = dict[str, Column]
+type Column = Packed | list[Any]
+type Table = dict[str, Column]
 
 
 def length(table: Mapping[str, Column]) -> int:

@@ -6,7 +6,7 @@ import functools
 import re
 from collections.abc import Callable, Iterable, Sequence
 from html import escape
-from typing import Any, TypeVar
+from typing import Any
 
 _CELL_MAX = 60
 _SHOWN_MAX = 100
@@ -15,7 +15,6 @@ _NUMBERS_MAX = 32  # a longer list of numbers counts as a vector
 # C0, DEL and C1, the line and paragraph separators, and the directional formatting characters
 _CONTROL = re.compile("[\x00-\x1f\x7f-\x9f\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069]")
 _SHORT = {"\n": "\\n", "\r": "\\r", "\t": "\\t"}
-_T = TypeVar("_T")
 
 
 def plain(text: str) -> str:
@@ -28,11 +27,11 @@ def plain_lines(document: str) -> str:
     return "\n".join(map(plain, document.split("\n")))
 
 
-def one_line(method: Callable[[_T], str]) -> Callable[[_T], str]:
+def one_line[T](method: Callable[[T], str]) -> Callable[[T], str]:
     """Applies :func:`plain` to the result of a ``__str__``."""
 
     @functools.wraps(method)
-    def escaped(self: _T) -> str:
+    def escaped(self: T) -> str:
         return plain(method(self))
 
     return escaped
@@ -120,11 +119,11 @@ def text_table(columns: Sequence[str], rows: Sequence[Sequence[Any]], *feet: str
     return "\n".join([*lines, foot])
 
 
-class Listing(list[_T]):
+class Listing[T](list[T]):
     """A list that shows its first 100 items as a table, each as one or more rows."""
 
     def __init__(
-        self, items: Iterable[_T], columns: Sequence[str], rows: Callable[[_T], list[Sequence[Any]]]
+        self, items: Iterable[T], columns: Sequence[str], rows: Callable[[T], list[Sequence[Any]]]
     ) -> None:
         super().__init__(items)
         self._columns, self._rows = columns, rows

@@ -4,14 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
-from datetime import date, datetime, time
+from datetime import UTC, date, datetime, time
 from decimal import Decimal
 from importlib import import_module
-from typing import TYPE_CHECKING, Any, Protocol, TypeAlias, cast
+from typing import TYPE_CHECKING, Any, Protocol, cast
 
 from ._columns import Column, Packed
 from .errors import HedgerowError
-from .values import UTC, Duration, Node, Path, Relationship
+from .values import Duration, Node, Path, Relationship
 
 if TYPE_CHECKING:
     import pandas
@@ -25,7 +25,7 @@ class ArrowStream(Protocol):
     def __arrow_c_stream__(self, requested_schema: Any = None) -> Any: ...
 
 
-Frame: TypeAlias = ArrowStream | Iterable[Mapping[str, Any]]
+type Frame = ArrowStream | Iterable[Mapping[str, Any]]
 
 _UNITS = {"micros": "us", "nanos": "ns"}
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from datetime import date, datetime
-from typing import Any, TypeAlias
+from typing import Any
 
 from ._json import build
 from ._transport import Call, Transport, new_key, path
@@ -15,7 +15,7 @@ from .models import (
 from .operation import await_written
 
 #: A branch, a tag, the id of a commit, or a time.
-View: TypeAlias = str | datetime | date
+type View = str | datetime | date
 
 
 class GraphBase:

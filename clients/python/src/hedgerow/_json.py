@@ -7,14 +7,12 @@ import functools
 import types
 from collections.abc import Mapping
 from datetime import datetime
-from typing import Any, TypeVar, Union, cast, get_args, get_origin, get_type_hints
+from typing import Any, Union, cast, get_args, get_origin, get_type_hints
 
 from .values import parse_datetime
 
-T = TypeVar("T")
 
-
-def build(kind: type[T], json: Any) -> T:
+def build[T](kind: type[T], json: Any) -> T:
     """Converts JSON to a type: a dataclass, a date-time, or a tuple, dict or union of such types.
 
     Members that the dataclass does not have are ignored, so that newer servers can send more.

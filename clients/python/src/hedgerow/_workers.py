@@ -9,12 +9,10 @@ from concurrent import futures
 from contextlib import suppress
 from contextvars import copy_context
 from functools import cache
-from typing import Any, Literal, TypeVar
+from typing import Any, Literal
 
 from ._cancellation import Cancellation
 from .errors import CancelledError, HedgerowError
-
-T = TypeVar("T")
 
 #: A transaction must not wait for the threads of the calls that wait for its locks.
 Pool = Literal["calls", "transactions", "cancellations"]
@@ -50,11 +48,10 @@ class Outcome(CancelledError):
 def outcome(error: BaseException) -> Outcome | None:
     """The outcome of the call that an ``asyncio.CancelledError`` or ``TimeoutError`` has ended.
 
-    ``None`` if the task was not in a call. The outcome is the cause of the error and not a
-    subclass, because ``asyncio.timeout`` recognizes only the exact class before Python 3.13.
+    ``None`` if the task was not in a call.
     """
     cause: BaseException | None = error
-    while isinstance(cause, (asyncio.CancelledError, asyncio.TimeoutError, TimeoutError)):
+    while isinstance(cause, (asyncio.CancelledError, TimeoutError)):
         cause = cause.__cause__ or cause.__context__
     return cause if isinstance(cause, Outcome) else None
 
@@ -65,12 +62,12 @@ def _pool(name: Pool, process: int) -> futures.ThreadPoolExecutor:
     return futures.ThreadPoolExecutor(_THREADS_MAX, f"hedgerow-{name}")
 
 
-def _submit(pool: Pool, call: Callable[..., T], *arguments: Any) -> futures.Future[T]:
+def _submit[T](pool: Pool, call: Callable[..., T], *arguments: Any) -> futures.Future[T]:
     """A token function sees the context variables of its task, such as the user of a request."""
     return _pool(pool, os.getpid()).submit(copy_context().run, call, *arguments)
 
 
-async def run(
+async def run[T](
     call: Callable[[], T],
     *,
     pool: Pool = "calls",
@@ -151,7 +148,7 @@ async def _awaited(work: futures.Future[Any]) -> bool:
     return done.done()
 
 
-def _end(
+def _end[T](
     work: futures.Future[T], state: Cancellation, discard: Callable[[T], object] | None
 ) -> Outcome:
     while state.is_requested and not work.done() and not state.aborted.is_set():

@@ -13,7 +13,7 @@ import asyncio
 import inspect
 from collections.abc import AsyncIterator, Awaitable, Callable, Generator
 from functools import partial, wraps
-from typing import Any, Generic, TypeVar
+from typing import Any, TypeVar
 
 from . import (
     _open,
@@ -59,7 +59,7 @@ class _Async:
     def __exit__(self, *error: object) -> None: ...
 
 
-class Opening(_Async, Generic[T]):
+class Opening[T](_Async):
     """Opens a client, transaction, stream or lock. Use it in ``async with``, or await it."""
 
     def __init__(self, call: Callable[[], Any]) -> None:

@@ -4,8 +4,7 @@
 import builtins
 from collections.abc import AsyncIterator, Awaitable, Generator
 from contextlib import AbstractAsyncContextManager
-from typing import Generic, TypeVar
-from typing_extensions import Self
+from typing import Generic, Self, TypeVar
 from ._workers import Outcome as Outcome, outcome as outcome
 from ._frames import Frame
 from ._graph_base import View
@@ -88,8 +87,8 @@ from datetime import datetime
 from datetime import timedelta
 from typing import Any
 from typing import Literal
+from typing import Unpack
 from typing import overload
-from typing_extensions import Unpack
 from zoneinfo import ZoneInfo
 import networkx
 import os

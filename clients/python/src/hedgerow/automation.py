@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
-from typing import Any, TypeVar
+from typing import Any
 
 from ._durations import milliseconds
 from ._json import build
@@ -179,10 +179,7 @@ class Lock:
         return self._transport.json(call)
 
 
-_Model = TypeVar("_Model", Schedule, Webhook)
-
-
-def _of(kind: type[_Model], transport: Transport, json: Any) -> _Model:
+def _of[Model: (Schedule, Webhook)](kind: type[Model], transport: Transport, json: Any) -> Model:
     last = json.get("lastOperation")
     return replace(build(kind, json), last_operation=last and operation_of(transport, last))
 

@@ -11,7 +11,7 @@ from datetime import date, datetime, timedelta
 from getpass import getpass
 from pathlib import Path
 from types import TracebackType
-from typing import IO, TYPE_CHECKING, Any, Literal, TypeVar, overload
+from typing import IO, Any, Literal, TypeVar, Unpack, overload
 
 from ._address import find
 from ._durations import milliseconds
@@ -44,9 +44,6 @@ from .models import (
 )
 from .operation import Operation, await_written, operation_of
 from .sources import Sources, _filter
-
-if TYPE_CHECKING:
-    from typing_extensions import Unpack
 
 _Client = TypeVar("_Client", bound="Client")
 

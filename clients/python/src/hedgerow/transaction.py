@@ -9,7 +9,7 @@ import weakref
 from collections.abc import Callable, Mapping
 from contextlib import suppress
 from types import CoroutineType, TracebackType
-from typing import Any, TypeVar
+from typing import Any
 
 from ._durations import timeout_milliseconds
 from ._http import Response
@@ -23,8 +23,6 @@ from .errors import (
 )
 from .result import Result, ResultStream
 from .stored import encode_parameters
-
-T = TypeVar("T")
 
 _CONFLICT = "transaction_conflict"
 _TRANSIENT = (_CONFLICT, "locked")
@@ -215,7 +213,7 @@ class Retries:
         return random.uniform(0, longest)
 
 
-def run_retrying(
+def run_retrying[T](
     begin: Callable[[], Transaction], work: Callable[[Transaction], T], seconds: float
 ) -> T:
     """Runs work in transactions until one commits."""

@@ -7,7 +7,7 @@ import math
 import re
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, field
-from datetime import date, datetime, time, timedelta, timezone
+from datetime import date, datetime, time, timedelta
 from decimal import Decimal
 from json import dumps
 from typing import Any
@@ -236,24 +236,11 @@ class Point:
     coordinates: tuple[float, ...]
 
 
-def _microseconds(text: str) -> str:
-    """Removes the digits after the microseconds, which Python's times do not have."""
-    point = text.find(".")
-    nine = point > 0 and text[point + 7 : point + 10].isdigit()
-    return text[: point + 7] + text[point + 10 :] if nine else text
-
-
 def parse_datetime(text: str) -> datetime:
     """Parses a time with an offset, and with a zone in brackets if there is one."""
     moment, _, zone = text.removesuffix("]").partition("[")
-    if moment.endswith("Z"):
-        moment = moment[:-1] + "+00:00"
-    parsed = datetime.fromisoformat(_microseconds(moment))
+    parsed = datetime.fromisoformat(moment)
     return parsed.astimezone(ZoneInfo(zone)) if zone else parsed
-
-
-def _parse_time(text: str) -> time:
-    return time.fromisoformat(_microseconds(text.replace("Z", "+00:00")))
 
 
 def _key(json: Any) -> Any:
@@ -272,9 +259,9 @@ def _path(json: Mapping[str, Any]) -> Path:
 _DECODERS: dict[str, Callable[[Any], Any]] = {
     "$date": date.fromisoformat,
     "$datetime": parse_datetime,
-    "$localdatetime": lambda text: datetime.fromisoformat(_microseconds(text)),
-    "$time": _parse_time,
-    "$localtime": _parse_time,
+    "$localdatetime": datetime.fromisoformat,
+    "$time": time.fromisoformat,
+    "$localtime": time.fromisoformat,
     "$duration": Duration.parse,
     "$point": lambda json: Point(json[0], tuple(json[1:])),
     "$decimal": Decimal,
@@ -397,6 +384,3 @@ def plain(value: Any) -> Any:
 
 def _float_text(value: float) -> str:
     return "NaN" if math.isnan(value) else "Infinity" if value > 0 else "-Infinity"
-
-
-UTC = timezone.utc

@@ -21,7 +21,7 @@ import urllib.request
 import zipfile
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 from typing import Any
@@ -426,7 +426,7 @@ def write(launcher: Path, root: Path, scratch: Path) -> None:
         write_pushes(origin, laptop, proxy)
         expected |= write_archives_and_operations(origin)
     write_member(Server(launcher, root / "member", scratch))
-    now = datetime.now(timezone.utc).isoformat()
+    now = datetime.now(UTC).isoformat()
     expected |= {"time": now, "root": str(root), "url": origin.url}
     (root / "expected.json").write_text(json.dumps(expected))
 
