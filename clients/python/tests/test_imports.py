@@ -146,3 +146,24 @@ def test_unknown_date_order_is_rejected(db: hedgerow.Client, tmp_path: Path) -> 
     file.write_text("id,day\n1,01/02/2026\n")
     with pytest.raises(hedgerow.InvalidRequestError, match="must be dmy or mdy, got 'ymd'"):
         db.import_files("days", file, date_order="ymd")  # type: ignore[call-overload]
+
+
+def test_partitioned_directory_is_one_table(db: hedgerow.Client, tmp_path: Path) -> None:
+    arrow, dataset = pytest.importorskip("pyarrow"), pytest.importorskip("pyarrow.dataset")
+    rows = [(1, 2025, "a/b c+d"), (2, 2025, None), (3, 2026, "süd"), (4, 2026, "50%")]
+    table = arrow.table(dict(zip(["n", "year", "region"], zip(*rows, strict=True), strict=True)))
+    layout = {"partitioning": ["year", "region"], "partitioning_flavor": "hive"}
+    dataset.write_dataset(table, tmp_path / "lake/deep/sales", format="parquet", **layout)
+
+    db.import_files("partitioned", tmp_path / "lake", keys={"sales": "n"})
+
+    found = db.graph("partitioned").query("MATCH (s:Sale) RETURN s.n, s.year, s.region ORDER BY s.n")
+    assert found.rows == rows
+
+
+def test_delta_table_is_refused(db: hedgerow.Client, tmp_path: Path) -> None:
+    (tmp_path / "_delta_log").mkdir()
+    (tmp_path / "_delta_log/0.json").write_text("{}")
+    (tmp_path / "part-0.csv").write_text("id\n1\n")
+    with pytest.raises(hedgerow.InvalidDataError, match="Delta Lake"):
+        db.import_files("delta", tmp_path)

@@ -28,7 +28,7 @@ from .automation import Task, Webhooks, _body
 from .errors import ConflictError, InvalidRequestError
 from .fleet import Fleet
 from .graph import Graph
-from .imports import ImportOptions, run_import
+from .imports import ImportOptions, run_import, tables_of, upload_names
 from .memory import AgentTokens, Memory
 from .models import (
     ArchivedBackup,
@@ -46,14 +46,6 @@ from .operation import Operation, await_written, operation_of
 from .sources import Sources, _filter
 
 _Client = TypeVar("_Client", bound="Client")
-
-
-def _files_in(given: Path) -> list[Path]:
-    """A file, or those of a directory and its subdirectories that are not hidden."""
-    if not given.is_dir():
-        return [given]
-    found = [*given.glob("[!._]*"), *given.glob("[!._]*/[!._]*")]
-    return sorted(each for each in found if each.is_file())
 
 
 class Client:
@@ -302,26 +294,19 @@ class Client:
     ) -> Import:
         """Makes a graph of files, directories or ZIP archives, as ``hedgerow import`` does.
 
-        Tables are treated as by :meth:`import_frames`, whose options take the names of the files.
+        Tables are treated as by :meth:`import_frames`, whose options take the names of the files,
+        or that of a directory of parts.
         Files that describe a graph, such as GML, an edge list or a Cypher script, become a new
         open graph, or are merged with one that exists.
         """
-        paths = [each for file in files for each in _files_in(Path(file))]
-        if not paths or len({each.name for each in paths}) < len(paths):
-            raise InvalidRequestError(
-                "An import requires at least one file, and file names must be unique",
-                code="invalid_request",
-            )
-
-        names = {each.name: each.name for each in paths}
-        stems = {each.stem: each.name for each in paths}
+        paths = upload_names(files)
 
         def contents() -> Iterator[tuple[str, IO[bytes]]]:
-            for each in paths:
+            for upload, each in paths.items():
                 with each.open("rb") as file:
-                    yield each.name, file
+                    yield upload, file
 
-        return run_import(self._transport, name, stems | names, contents(), options)
+        return run_import(self._transport, name, tables_of(paths), contents(), options, paths)
 
     def load_dump(
         self, name: str, file: str | os.PathLike[str], *, idempotency_key: str | None = None

@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+import logging
 import os
 import re
-from collections import defaultdict
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections import Counter, defaultdict
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
+from pathlib import Path
 from typing import IO, Any, Literal, TypedDict
 
 from ._json import build
@@ -18,6 +20,10 @@ from .models import Commit, Dataset, Import, Resolution
 from .operation import await_written
 
 _NOT_CSV = re.compile(r"\.(jsonl|ndjson|json|parquet|pq|graphml)(\.gz|\.zst)?$", re.IGNORECASE)
+_DATA = re.compile(r"\.(csv|tsv|jsonl|ndjson|json|parquet|pq)(\.gz|\.zst)?$", re.IGNORECASE)
+
+# The server refuses a table with one of these hidden logs, so it must get them.
+_LOGS = {"_delta_log", ".hoodie"}
 
 
 class ImportOptions(TypedDict, total=False):
@@ -98,9 +104,53 @@ def _names(given: Iterable[str]) -> list[str]:
     return [given] if isinstance(given, str) else list(given)
 
 
-def file_choices(files: Mapping[str, str], given: Mapping[str, Any]) -> dict[str, dict[str, Any]]:
+def _files_in(given: Path, hidden: list[Path], *, is_hidden: bool = False) -> Iterator[Path]:
+    """A file, or those below a directory. Those that are hidden go to ``hidden``."""
+    if given.is_dir():
+        for each in sorted(given.iterdir()):
+            hides = each.name.startswith((".", "_")) and each.name not in _LOGS
+            yield from _files_in(each, hidden, is_hidden=is_hidden or hides)
+    elif is_hidden:
+        hidden.append(given)
+    else:
+        yield given
+
+
+def upload_names(given: Iterable[str | os.PathLike[str]]) -> dict[str, Path]:
+    """The files to send, by a unique name. The server finds their tables from their paths."""
+    hidden: list[Path] = []
+    paths = [Path(os.path.abspath(each)) for file in given for each in _files_in(Path(file), hidden)]  # noqa: PTH100 - links keep their names
+    if hidden := [each for each in hidden if _DATA.search(each.name)]:
+        message = "Left out %d hidden files, such as %s: to import one, name it"
+        logging.getLogger("hedgerow").warning(message, len(hidden), hidden[0])
+    if not paths:
+        raise InvalidRequestError("An import requires at least one file", code="invalid_request")
+    counts = Counter(each.name for each in paths)
+    uploads = {}
+    for number, each in enumerate(paths):
+        stem, dot, endings = each.name.partition(".")
+        is_unique = counts[each.name] == 1
+        uploads[each.name if is_unique else f"{stem[:70]}.{number}{dot}{endings}"] = each
+    return uploads
+
+
+def tables_of(paths: Mapping[str, Path]) -> dict[str, list[str]]:
+    """The uploads that an option can name: by a file's name or stem, or else by a directory."""
+    files: dict[str, list[str]] = defaultdict(list)
+    directories: dict[str, list[str]] = defaultdict(list)
+    for upload, each in paths.items():
+        for name in {each.name, each.stem}:
+            files[name].append(upload)
+        nearest = (up.name for up in each.parents if not re.fullmatch(r".+=.*|[-_\d]+", up.name))
+        directories[next(nearest, "")].append(upload)
+    return {**directories, **files}
+
+
+def file_choices(
+    files: Mapping[str, str | list[str]], given: Mapping[str, Any]
+) -> dict[str, dict[str, Any]]:
     """The options that the server takes for each file, by its name."""
-    choices: dict[str, dict[str, Any]] = defaultdict(dict)
+    tables: dict[tuple[str, ...], dict[str, Any]] = defaultdict(dict)
 
     def of(table: str) -> dict[str, Any]:
         if table not in files:
@@ -109,7 +159,7 @@ def file_choices(files: Mapping[str, str], given: Mapping[str, Any]) -> dict[str
                 f"name one of {[*files]}",
             )
             raise InvalidRequestError(message, code="invalid_request", fix=fix)
-        return choices[files[table]]
+        return tables[tuple(_names(files[table]))]
 
     for table, targets in given.get("refs", {}).items():
         of(table)["columns"] = {name: {"refersTo": to or ""} for name, to in targets.items()}
@@ -126,7 +176,10 @@ def file_choices(files: Mapping[str, str], given: Mapping[str, Any]) -> dict[str
     for table in _names(given.get("nodes", ())):
         of(table)["node"] = True
     csv = {name: given[name] for name in ("encoding", "separator", "header") if name in given}
-    if csv and all(map(_NOT_CSV.search, files.values())):
+    choices: dict[str, dict[str, Any]] = {
+        file: {} for names in files.values() for file in _names(names)
+    }
+    if csv and all(map(_NOT_CSV.search, choices)):
         message = f"Cannot use {', '.join(csv)}: it needs a CSV file, and there is none"
         raise InvalidRequestError(message, code="invalid_request")
     shared = _body(
@@ -134,19 +187,23 @@ def file_choices(files: Mapping[str, str], given: Mapping[str, Any]) -> dict[str
         skipBadRows=given.get("skip_bad_rows") or None,
         padShortRows=given.get("pad_short_rows") or None,
     )
-    for file in files.values():
-        choices[file].update(shared if _NOT_CSV.search(file) else shared | csv)
+    for file, choice in choices.items():
+        choice.update(shared if _NOT_CSV.search(file) else shared | csv)
+    for uploads, own in tables.items():
+        for file in uploads:
+            choices[file].update(own)
     return {file: choice for file, choice in choices.items() if choice}
 
 
 def run_import(
     transport: Transport,
     graph: str,
-    files: Mapping[str, str],
+    files: Mapping[str, str | list[str]],
     contents: Iterable[tuple[str, IO[bytes]]],
     options: ImportOptions,
+    paths: Mapping[str, Path] | None = None,
 ) -> Import:
-    """Sends, proposes and loads ``contents``. ``files`` has the file name of each table."""
+    """Sends, proposes and loads ``contents``. ``files`` has the file names of each table."""
     if unknown := sorted(options.keys() - ImportOptions.__annotations__.keys()):
         raise TypeError(f"Unknown import option {unknown[0]!r}: see help(hedgerow.ImportOptions)")
     given = _body(**options)
@@ -178,7 +235,9 @@ def run_import(
     try:
         for file, content in contents:
             part = path("files", file).removeprefix("/v1")
-            transport.json(Call("PUT", address + part, route, content=content))
+            is_archive = file.lower().endswith(".zip")
+            origin = {} if paths is None or is_archive else {"path": paths[file].as_posix()}
+            transport.json(Call("PUT", address + part, route | origin, content=content))
         call = Call("POST", address + "/proposal", route, body=route | choices)
         proposal = await_written(call, transport, f"read {graph}", progress)
         call = Call("POST", address + "/load", route, body=load, key=new_key())

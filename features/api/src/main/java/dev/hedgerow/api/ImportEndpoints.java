@@ -31,7 +31,9 @@ public interface ImportEndpoints {
      * @param file its name. For a table, the extension determines the format: csv, jsonl, ndjson,
      *     json or parquet, also with .gz or .zst. A .zip archive stands for its files
      * @param path the file's path on the client, with slashes. Errors refer to it, and its last
-     *     segment replaces {@code file} as the table name, so several files can share a name
+     *     segment replaces {@code file} as the table name, so several files can share a name. A
+     *     part such as {@code sales/region=north/part-0.csv} gets its table and further columns
+     *     from its directories
      * @param graph in a fleet, every request of an import into an existing graph names it, so that
      *     the files go to its cell
      */

@@ -1,5 +1,6 @@
 package dev.hedgerow.uploads;
 
+import dev.hedgerow.files.Parts;
 import dev.hedgerow.api.Import.LoadedImport;
 import dev.hedgerow.files.RowSource;
 import dev.hedgerow.graph.ImportRequest;
@@ -227,6 +228,7 @@ final class ImportFolder implements AutoCloseable {
     }
 
     private static void checkOrigin(String name, String origin) {
+Parts.rejectLog(origin);
         if (ZipArchive.isArchive(name)
                 || origin.indexOf(0) >= 0
                 || Set.of("", ".", "..").contains(lastPart(origin))) {
@@ -257,6 +259,12 @@ final class ImportFolder implements AutoCloseable {
                 .filter(name -> stored(name).equals(file))
                 .findFirst()
                 .orElseGet(() -> String.valueOf(file.getFileName()));
+    }
+
+    /** The name of one of the {@link #paths} in a proposal. */
+    String proposedName(Path file) {
+        String name = Parts.name(origins.getOrDefault(nameOf(file), ""));
+        return name.contains("/") ? name : String.valueOf(file.getFileName());
     }
 
     /** Fails unless this many files and archives have arrived. */
@@ -308,19 +316,23 @@ final class ImportFolder implements AutoCloseable {
         try {
             List<Path> unpacked = ZipArchive.unpack(archive, folder, room, this::checkOpen);
             requireRoom(unpacked.size());
+            var names = new LinkedHashMap<String, Path>();
             for (Path each : unpacked) {
-                requireDistinctCase(String.valueOf(each.getFileName()), files.keySet().stream());
-                if (files.containsKey(String.valueOf(each.getFileName()))) {
+                String name = Platform.withSlashes(folder.relativize(each)).replace('/', '-');
+                requireDistinctCase(name, files.keySet().stream());
+                if (files.containsKey(name) || names.put(name, each) != null) {
                     throw HedgerowException.of(
                             Failure.INVALID_REQUEST,
                             "%s contains the file %s, but the import already has a file with that name: rename one"
-                                    .formatted(sent, each.getFileName()));
+                                    .formatted(sent, name));
                 }
             }
-            for (Path each : unpacked) {
-                String name = String.valueOf(each.getFileName());
-                origins.remove(name);
-                files.put(name, Files.size(Files.move(each, archive.resolveSibling(name))));
+            for (var each : names.entrySet()) {
+                String name = each.getKey();
+                String origin = Platform.withSlashes(folder.relativize(each.getValue()));
+                origins.compute(name, (_, _) -> origin.contains("/") ? origin : null);
+                Files.createDirectories(stored(name).resolveSibling(""));
+                files.put(name, Files.size(Files.move(each.getValue(), stored(name))));
                 archives.put(name, sent);
             }
         } finally {

@@ -1,5 +1,6 @@
 package dev.hedgerow.uploads;
 
+import dev.hedgerow.files.Parts;
 import dev.hedgerow.api.Endpoint;
 import dev.hedgerow.api.Import;
 import dev.hedgerow.api.Import.FileChoice;
@@ -239,9 +240,7 @@ final class ImportResource {
             var mapping = new DatasetMapper(body, view);
             mapping.checkDataset(
                     folder.paths().stream()
-                            .map(file -> String.valueOf(file.getFileName()))
-                            .flatMap(name ->
-                                    Stream.concat(Stream.of(name), folder.archiveOf(name).stream()))
+                            .flatMap(file -> Stream.concat(Stream.of(folder.proposedName(file)), folder.archiveOf(folder.nameOf(file)).stream()))
                             .toList());
             boolean isCsv =
                     body.files().orElse(Map.of()).values().stream()
@@ -249,7 +248,7 @@ final class ImportResource {
             boolean isKnownTable =
                     folder.paths().stream()
                             .anyMatch(file ->
-                                    mapping.tableOf(String.valueOf(file.getFileName()))
+                                    mapping.tableOf(folder.proposedName(file))
                                             .isPresent());
             return folder.format()
                     .filter(format ->
@@ -280,7 +279,7 @@ final class ImportResource {
             Path file, ImportChoices body, ImportFolder folder) {
         Map<String, FileChoice> choices = body.files().orElse(Map.of());
         String name = folder.nameOf(file);
-        return dialect(choiceFor(name, choices).or(() -> folder.archiveOf(name).map(choices::get)))
+        return dialect(choiceFor(file, folder, choices).or(() -> folder.archiveOf(name).map(choices::get)))
                 .separator();
     }
 
@@ -379,7 +378,7 @@ final class ImportResource {
         body.files().orElse(Map.of()).forEach(ImportResource::checkArchive);
         BiPredicate<Path, String> isIncluded =
                 (path, column) ->
-                        choiceFor(folder.nameOf(path), body.files().orElse(Map.of()))
+                        choiceFor(path, folder, body.files().orElse(Map.of()))
                                 .flatMap(FileChoice::columns)
                                 .map(all -> all.get(column))
                                 .flatMap(Import.ColumnChoice::leftOut)
@@ -418,10 +417,11 @@ final class ImportResource {
                 captions.apply(proposal).all());
     }
 
-    /** A proposal shows a file under the name that it has on the disk, so that one is valid too. */
-    private static Optional<FileChoice> choiceFor(String name, Map<String, FileChoice> choices) {
-        return Optional.ofNullable(
-                choices.get(choices.containsKey(name) ? name : Platform.fileName(name)));
+    /** The names under which a proposal shows a file or its table are valid too. */
+    private static Optional<FileChoice> choiceFor(Path file, ImportFolder folder, Map<String, FileChoice> choices) {
+        String shown = folder.proposedName(file);
+        return Stream.of(folder.nameOf(file), shown, Parts.table(shown))
+                .filter(choices::containsKey).findFirst().map(choices::get);
     }
 
     private static void checkArchive(String name, FileChoice choice) {
@@ -442,7 +442,7 @@ final class ImportResource {
     private static InputFile input(
             Path path, ImportFolder folder, ImportChoices all, InputFile.Progress progress) {
         Map<String, FileChoice> choices = all.files().orElse(Map.of());
-        Optional<FileChoice> choice = choiceFor(folder.nameOf(path), choices);
+        Optional<FileChoice> choice = choiceFor(path, folder, choices);
         Map<String, String> targets = new HashMap<>();
         Set<String> leftOut = new HashSet<>();
         Map<String, String> types = new HashMap<>();
@@ -478,8 +478,7 @@ final class ImportResource {
                         all.decimalMark().map(mark -> mark == Import.DecimalMark.COMMA ? ',' : '.'),
                         table.withReferences(references)
                                 .withEnds(choice.flatMap(FileChoice::ends).orElse(List.of())),
-                        dialect(choice),
-                        progress);
+                        dialect(choice), progress).named(folder.proposedName(path));
         return folder.archiveOf(folder.nameOf(path))
                 .map(choices::get)
                 .filter(_ -> file.dialect().equals(InputFile.Dialect.DEFAULT))

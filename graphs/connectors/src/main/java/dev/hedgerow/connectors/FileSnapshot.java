@@ -1,5 +1,7 @@
 package dev.hedgerow.connectors;
 
+import java.util.stream.Collectors;
+import dev.hedgerow.files.Parts;
 import dev.hedgerow.egress.Location;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowSource;
@@ -45,6 +47,9 @@ public final class FileSnapshot implements AutoCloseable {
     /** Writers such as Spark mark unfinished and auxiliary files with a point or an underscore. */
     private static final Pattern HIDDEN = Pattern.compile("(.*/)?[._].*");
 
+    /** A log is hidden itself, and counts unless its table is hidden too. */
+    private static final Pattern IN_HIDDEN_TABLE = Pattern.compile("(.*/)?[._].*/(_delta_log|\\.hoodie|metadata)/.*");
+
     private static final Pattern ROWS =
             Pattern.compile("(?i).*?(\\.(csv|tsv|jsonl|ndjson|json|parquet|pq)(\\.gz)?)");
 
@@ -81,7 +86,7 @@ public final class FileSnapshot implements AutoCloseable {
 
     private Proposal read(Location location, SourceSchema previous, LongConsumer progress) {
         try {
-            Proposal found = convert(copy(location, progress), previous);
+            Proposal found = convert(copy(location, previous, progress), previous);
             claim.measure();
             return found;
         } catch (HedgerowException e) {
@@ -98,9 +103,10 @@ public final class FileSnapshot implements AutoCloseable {
         return all.stream().filter(each -> !HIDDEN.matcher(each.name()).matches()).toList();
     }
 
-    private List<InputFile> copy(Location location, LongConsumer progress) throws IOException {
+    private List<InputFile> copy(Location location, SourceSchema previous, LongConsumer progress) throws IOException {
         List<Location.File> all = location.list();
-        FileLeniency leniency = FileLeniency.read(location, all);
+        all.stream().map(Location.File::name).filter(name -> !IN_HIDDEN_TABLE.matcher(name).matches()).forEach(Parts::rejectLog);
+FileLeniency leniency = FileLeniency.read(location, all);
         List<Location.File> listing = visible(all);
         if (listing.size() > FILES_MAX
                 || listing.stream().mapToLong(Location.File::bytes).sum() > BYTES_MAX) {
@@ -116,21 +122,16 @@ public final class FileSnapshot implements AutoCloseable {
                 notes.add(file.name() + " is left out: it is not CSV, JSON or Parquet");
                 continue;
             }
-            // the files below one directory are the parts of one table
-            int slash = file.name().indexOf('/');
-            String name =
-                    slash < 0
-                            ? file.name()
-                            : file.name().substring(0, slash) + "-" + inputs.size() + rows.group(1);
+            String name = name(location, file.name(), inputs.size() + rows.group(1), previous);
             Path copy =
                     Files.createDirectories(folder.resolve("in" + inputs.size()))
-                            .resolve(Platform.fileName(name.replace(':', '_')));
+                            .resolve(Platform.fileName(name.replaceFirst(".*/", "").replace(':', '_')));
             progress.accept(0);
             try (InputStream bytes = location.read(file.name());
                     OutputStream target = DiskClaim.create(copy)) {
                 bytes.transferTo(target);
             }
-            inputs.add(leniency.input(copy, (_, bytes, _) -> progress.accept(bytes)));
+            inputs.add(leniency.input(copy, (_, bytes, _) -> progress.accept(bytes)).named(name.contains("/") ? name : String.valueOf(copy.getFileName())));
         }
         if (inputs.isEmpty()) {
             throw HedgerowException.of(
@@ -142,6 +143,23 @@ public final class FileSnapshot implements AutoCloseable {
                     "The files of %s changed while they were read; try again".formatted(location));
         }
         return inputs;
+    }
+
+    /**
+     * Parts are named as in an import. The other files below one directory are one table too, and
+     * so are parts for which the source has that type already.
+     *
+     * @param number makes a name unique, and has its ending
+     */
+    private static String name(Location location, String path, String number, SourceSchema previous) {
+        String top = path.split("/", 2)[0];
+        String shared = Parts.name(location.toString().replaceFirst("/?$", "/") + path);
+        String own = top.equals(path) ? path : top + "-" + number;
+        String type = InputFile.typeName(own);
+        boolean isShared = Parts.isPart(path)
+                ? type.equals(InputFile.typeName(shared)) || !previous.names().containsKey(type)
+                : top.contains("=");
+        return isShared ? shared : Stream.concat(Parts.partitions(path).stream(), Stream.of(own)).collect(Collectors.joining("/"));
     }
 
     private Proposal convert(List<InputFile> inputs, SourceSchema previous) throws IOException {
@@ -163,7 +181,7 @@ public final class FileSnapshot implements AutoCloseable {
             RowProblem first = losses.getFirst();
             throw HedgerowException.of(
                     Failure.ROWS_INVALID,
-                    "%s, such as %s: correct the file%s. A file in a subdirectory is identified here by a number, assigned in file name order"
+                    "%s, such as %s: correct the file%s. A file in a subdirectory can be identified here by a number, assigned in file name order"
                             .formatted(
                                     described(first),
                                     first.examples(),

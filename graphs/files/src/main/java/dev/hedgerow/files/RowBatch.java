@@ -131,4 +131,9 @@ public record RowBatch(
                 });
         return parts.toString();
     }
+
+    /** The same rows with other properties. */
+    public RowBatch with(Map<String, RawVector> others) {
+        return new RowBatch(file, lines, type, others, id, from, to);
+    }
 }

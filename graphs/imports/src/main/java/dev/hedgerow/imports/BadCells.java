@@ -1,5 +1,6 @@
 package dev.hedgerow.imports;
 
+import dev.hedgerow.files.Parts;
 import dev.hedgerow.files.RawVector;
 import dev.hedgerow.files.RowBatch;
 import dev.hedgerow.files.SourceLocation;
@@ -85,7 +86,7 @@ final class BadCells {
                                                 .formatted(
                                                         nulls,
                                                         ShellWords.quoted(
-                                                                file.name() + "." + name)))
+                                                                Parts.table(file.name()) + "." + name)))
                                 .of(property()));
     }
 }

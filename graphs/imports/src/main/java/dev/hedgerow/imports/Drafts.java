@@ -1,5 +1,6 @@
 package dev.hedgerow.imports;
 
+import dev.hedgerow.files.Parts;
 import dev.hedgerow.imports.column.ColumnProfile;
 import dev.hedgerow.imports.column.ReferenceNames;
 import dev.hedgerow.imports.column.WordNames;
@@ -36,11 +37,10 @@ final class Drafts {
                             .type()
                             .map(type ->
                                     chosen.computeIfAbsent(
-                                            List.of(type, ends, file.columns()),
+                                            List.of(type, ends, shape(file)),
                                             _ -> file.typeName()))
                             .orElseGet(file::typeName);
-            groups.computeIfAbsent(
-                            isDeclared ? Set.of(file.choice().qualifiedName()) : file.columns(),
+            groups.computeIfAbsent(isDeclared ? Set.of(file.choice().qualifiedName()) : shape(file),
                             _ -> new LinkedHashMap<>())
                     .computeIfAbsent(
                             isDeclared ? WordNames.type(file.choice().qualifiedName()) : name,
@@ -59,6 +59,11 @@ final class Drafts {
             }
         }
         return tables;
+    }
+
+    /** What the files of one table share. A part can be empty, or lack a column of others. */
+    private static Set<String> shape(InputFile file) {
+        return Parts.isPart(file.name()) && file.name().contains("/") ? Set.of("/") : file.columns();
     }
 
     /**

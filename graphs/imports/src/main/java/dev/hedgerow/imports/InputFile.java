@@ -1,5 +1,8 @@
 package dev.hedgerow.imports;
 
+import dev.hedgerow.files.JsonObjects;
+import dev.hedgerow.files.JsonTree;
+import dev.hedgerow.files.Parts;
 import dev.hedgerow.files.Csv;
 import dev.hedgerow.files.CsvLayout;
 import dev.hedgerow.files.Parquet;
@@ -42,6 +45,7 @@ import org.jspecify.annotations.Nullable;
  * A file whose rows have named columns: CSV, Parquet, JSON objects in lines or in an array, or
  * GraphML.
  *
+ * @param name by which options, messages and datasets know it; see {@link Parts#name}
  * @param targets property to column, for columns that become a property of another name
  * @param leftOut the columns to leave out
  * @param nulls words that mean null in every column, also in text
@@ -51,8 +55,7 @@ import org.jspecify.annotations.Nullable;
  * @param header how the columns differ from those of earlier releases
  * @param progress receives the progress of each reading
  */
-public record InputFile(
-        Path path,
+public record InputFile(Path path, String name,
         Map<String, String> targets,
         Set<String> leftOut,
         Set<String> nulls,
@@ -397,15 +400,7 @@ public record InputFile(
             TableChoice choice,
             Dialect dialect,
             Progress progress) {
-        this(
-                path,
-                targets,
-                leftOut,
-                nulls,
-                decimalMark,
-                choice,
-                dialect,
-                ColumnAliases.UNCHANGED,
+        this(path, String.valueOf(path.getFileName()), targets, leftOut, nulls, decimalMark, choice, dialect, ColumnAliases.UNCHANGED,
                 progress);
     }
 
@@ -423,9 +418,7 @@ public record InputFile(
 
     /** The same file with other decisions. */
     public InputFile with(TableChoice otherChoice, Dialect otherDialect) {
-        return new InputFile(
-                path,
-                targets,
+        return new InputFile(path, name, targets,
                 leftOut,
                 nulls,
                 decimalMark,
@@ -460,9 +453,7 @@ public record InputFile(
 
     /** The same file, whose numbers have this decimal mark. */
     public InputFile withDecimalMark(char mark) {
-        return new InputFile(
-                path,
-                targets,
+        return new InputFile(path, name, targets,
                 leftOut,
                 nulls,
                 Optional.of(mark),
@@ -472,9 +463,9 @@ public record InputFile(
                 progress);
     }
 
-    /** The file's name without its folder. */
-    public String name() {
-        return String.valueOf(path.getFileName());
+    /** The same file under another name, which can have the directories of a part. */
+    public InputFile named(String other) {
+        return new InputFile(path, other, targets, leftOut, nulls, decimalMark, choice, dialect, header, progress);
     }
 
     /** The name that a type of its rows gets. */
@@ -490,12 +481,13 @@ public record InputFile(
     /** The first rows, with the columns that are left out. Invalid rows are not among them. */
     public List<Map<String, @Nullable Object>> first(int rows) {
         List<Map<String, @Nullable Object>> first = new ArrayList<>();
+Map<String, @Nullable Object> partitions = partitions();
         try (RowSource source = open(Optional.of(_ -> {}))) {
             var row = source.next();
             long characters = 0;
             while (row.isPresent() && first.size() < rows && characters < SAMPLE_CHARACTERS_MAX) {
                 if (row.get() instanceof Row.NodeRow values) {
-                    first.add(header.<@Nullable Object>apply(values.values(), _ -> null));
+                    first.add(header.<@Nullable Object>apply(withPartitions(values, partitions).values(), _ -> null));
                     characters += characters(values.values());
                 }
                 characters++;
@@ -577,6 +569,7 @@ public record InputFile(
             Optional<LongConsumer> shortRows,
             long charactersFree) {
         boolean replacesNulls = !nulls.isEmpty() && isTyped();
+Map<String, @Nullable Object> partitions = partitions();
         try (RowSource source = open(shortRows)) {
             long rows = 0;
             long characters = 0;
@@ -586,7 +579,8 @@ public record InputFile(
             ResourceAccount account = ImportResources.account();
             long max = Math.max(charactersFree, EXPANSION_MAX * size());
             for (var part = source.nextPart(); part.isPresent(); part = source.nextPart()) {
-                long length = length(part.get());
+                RowSource.Part whole = withPartitions(part.get(), partitions);
+long length = length(whole);
                 if (length > longest) {
                     account.reserve(ROW_COPIES * (length - longest));
                     longest = length;
@@ -605,8 +599,7 @@ public record InputFile(
                     nextCharacters = characters + CHARACTERS_PER_REPORT;
                     reports.at(rows, source.bytesRead());
                 }
-                consumer.accept(
-                        replacesNulls ? withNulls(part.get()) : part.get(), source.isBroken());
+                consumer.accept(replacesNulls ? withNulls(whole) : whole, source.isBroken());
             }
             account.release(ROW_COPIES * longest);
             return source.bytesRead();
@@ -628,19 +621,50 @@ public record InputFile(
         };
     }
 
+    /** The values that the directories give to all rows. A typed file needs numbers as such. */
+    private Map<String, @Nullable Object> partitions() {
+        var values = new LinkedHashMap<String, @Nullable Object>();
+        Parts.columns(name).forEach((column, text) ->
+                values.put(column, text == null || nulls.contains(text) ? null : isTyped() ? scalar(text) : text));
+        return values;
+    }
+
+    private static Object scalar(String text) {
+        Object value = JsonTree.parse(text).map(JsonTree::root).orElse(text);
+        return (value instanceof Number || value instanceof Boolean) && value.toString().equals(text) ? value : text;
+    }
+
+    /** Some writers also leave the column in the file. */
+    private static RowSource.Part withPartitions(RowSource.Part part, Map<String, @Nullable Object> partitions) {
+        if (partitions.isEmpty() || !(part instanceof RowBatch batch)) {
+            return part instanceof Row.NodeRow row ? withPartitions(row, partitions) : part;
+        }
+        var values = new LinkedHashMap<>(batch.values());
+        partitions.forEach((column, value) -> {
+            var cells = new RawVector(column);
+            while (cells.size() < batch.size()) {
+                cells.add(value);
+            }
+            values.putIfAbsent(column, cells);
+        });
+        return batch.with(values);
+    }
+
+    private static Row.NodeRow withPartitions(Row.NodeRow row, Map<String, @Nullable Object> partitions) {
+        if (partitions.isEmpty()) {
+            return row;
+        }
+        var values = new LinkedHashMap<String, @Nullable Object>(row.values());
+        partitions.forEach(values::putIfAbsent);
+        return JsonObjects.node(row.place(), values);
+    }
+
     /** The reader of CSV replaces the null words itself, because it knows what is quoted. */
     private RowSource.Part withNulls(RowSource.Part part) {
         if (part instanceof RowBatch batch) {
             var values = new LinkedHashMap<>(batch.values());
             values.replaceAll((_, cells) -> withNulls(cells));
-            return new RowBatch(
-                    batch.file(),
-                    batch.lines(),
-                    batch.type(),
-                    values,
-                    batch.id(),
-                    batch.from(),
-                    batch.to());
+            return batch.with(values);
         }
         return part instanceof Row.NodeRow row ? withNulls(row) : part;
     }
@@ -658,17 +682,9 @@ public record InputFile(
     }
 
     private Row.NodeRow withNulls(Row.NodeRow row) {
-
         var values = new LinkedHashMap<String, @Nullable Object>(row.values());
-        values.replaceAll(
-                (_, cell) -> cell instanceof String text && nulls.contains(text) ? null : cell);
-        return new Row.NodeRow(
-                row.place(),
-                RowOperation.DEFAULT,
-                row.type(),
-                Optional.empty(),
-                Optional.empty(),
-                values);
+        values.replaceAll((_, cell) -> cell instanceof String text && nulls.contains(text) ? null : cell);
+        return JsonObjects.node(row.place(), values);
     }
 
     /** About the length of a value as text. */

@@ -1,5 +1,6 @@
 package dev.hedgerow.imports;
 
+import dev.hedgerow.files.Parts;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.imports.format.BadRows;
 import dev.hedgerow.imports.format.FileFormat;
@@ -56,6 +57,10 @@ final class Inputs {
         var graphs = new ArrayList<InputFile>();
         var totals = new Spool.Totals(files);
         for (InputFile given : files) {
+            // Spark writes no header for a partition without rows.
+            if (Parts.isPart(given.name()) && files.size() > 1 && FileFormat.head(given.path()).isEmpty()) {
+                continue;
+            }
             InputFile file = inputs.withHeader(given);
             if (file.format() == FileFormat.JSON_LINES) {
                 ForeignFormats.rejectDocument(file.path(), file.first(2));

@@ -1,5 +1,6 @@
 package dev.hedgerow.imports;
 
+import dev.hedgerow.files.Parts;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -46,9 +47,9 @@ public record ProposedTable(
         leftOut = List.copyOf(leftOut);
     }
 
-    /** The names of the files, for people. */
+    /** The names of the files, or of the directory of parts, for people. */
     public String name() {
-        return String.join(", ", files);
+        return Parts.tables(files);
     }
 
     /**

@@ -72,19 +72,7 @@ record Spool(InputFile file, Path path, Spool.Totals all) {
                                 if (part instanceof RowBatch batch) {
                                     rows[0] += batch.size();
                                     writer.write(
-                                            new RowBatch(
-                                                    batch.file(),
-                                                    batch.lines(),
-                                                    batch.type(),
-                                                    kept(
-                                                            file,
-                                                            batch.values(),
-                                                            name ->
-                                                                    BatchWriter.nulls(
-                                                                            name, batch.size())),
-                                                    batch.id(),
-                                                    batch.from(),
-                                                    batch.to()));
+                                            batch.with(kept(file, batch.values(), name -> BatchWriter.nulls(name, batch.size()))));
                                 } else if (part instanceof Row.NodeRow row) {
                                     rows[0]++;
                                     writer.write(

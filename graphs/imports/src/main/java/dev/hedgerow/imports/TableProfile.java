@@ -1,5 +1,6 @@
 package dev.hedgerow.imports;
 
+import dev.hedgerow.files.Parts;
 import dev.hedgerow.files.RawVector;
 import dev.hedgerow.files.RowBatch;
 import dev.hedgerow.imports.InputFile.TableChoice;
@@ -295,7 +296,7 @@ final class TableProfile {
 
     /** The names of the files, for people. */
     String name() {
-        return String.join(", ", files.stream().map(InputFile::name).toList());
+        return Parts.tables(files.stream().map(InputFile::name).toList());
     }
 
     /**
@@ -347,14 +348,7 @@ final class TableProfile {
             var parts = column.parts().stream().map(part -> cells(batch, part.name())).toList();
             values.put(column.name(), CompositeKey.join(column.name(), parts));
         }
-        return new RowBatch(
-                batch.file(),
-                batch.lines(),
-                batch.type(),
-                values,
-                batch.id(),
-                batch.from(),
-                batch.to());
+        return batch.with(values);
     }
 
     /** A column that was {@linkplain #read read}. */

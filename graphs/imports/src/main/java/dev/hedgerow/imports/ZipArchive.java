@@ -1,5 +1,6 @@
 package dev.hedgerow.imports;
 
+import dev.hedgerow.files.Parts;
 import dev.hedgerow.kernel.DiskClaim;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -24,7 +25,7 @@ import java.util.zip.ZipInputStream;
 /**
  * Unpacks a ZIP archive (PKWARE's APPNOTE) of an import.
  *
- * <p>A file gets only the last part of its entry's name, so no entry can leave the folder. The
+ * <p>A file gets the {@linkplain Parts#name name} of its entry, which cannot leave the folder. The
  * limits count the bytes that come out, not those that the archive declares. The entries are
  * streamed, because the central directory of a hostile archive does not fit the heap.
  */
@@ -116,10 +117,11 @@ public final class ZipArchive {
                             "the entry '%.100s' is not a valid path inside the archive"
                                     .formatted(path));
                 }
-                if (name.isEmpty() || isLeftOut(path)) {
+                Parts.rejectLog(path);
+if (name.isEmpty() || isLeftOut(path)) {
                     copy(zip, OutputStream.nullOutputStream());
                 } else {
-                    files.add(write(zip, folder.resolve(Platform.fileName(name)), files));
+                    files.add(write(zip, target(folder, path), files));
                 }
             }
         }
@@ -128,6 +130,16 @@ public final class ZipArchive {
             throw refused(Failure.ROWS_INVALID, "it has no files with data");
         }
         return files.stream().sorted().toList();
+    }
+
+    /** Parts without a directory are named after the archive. */
+    private Path target(Path folder, String entry) throws IOException {
+        String stem = String.valueOf(archive.getFileName()).replaceFirst("(?i)\\.zip$", "");
+        Path file = folder;
+        for (String segment : Parts.name(stem + "/" + entry).split("/", -1)) {
+            file = Files.createDirectories(file).resolve(Platform.fileName(segment));
+        }
+        return file;
     }
 
     private Path write(InputStream content, Path file, List<Path> before) throws IOException {
@@ -140,8 +152,7 @@ public final class ZipArchive {
         }
         if (Files.exists(file)
                 || before.stream()
-                        .anyMatch(other ->
-                                name.equalsIgnoreCase(String.valueOf(other.getFileName())))) {
+                        .anyMatch(other -> file.toString().equalsIgnoreCase(other.toString()))) {
             throw refused(Failure.ROWS_INVALID, "it has two files with the name " + name);
         }
         try (OutputStream out = DiskClaim.create(file, StandardOpenOption.CREATE_NEW)) {

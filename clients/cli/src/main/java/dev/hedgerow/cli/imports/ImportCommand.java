@@ -1,5 +1,8 @@
 package dev.hedgerow.cli.imports;
 
+import dev.hedgerow.cli.terminal.TextFormat;
+import java.nio.file.FileVisitOption;
+import dev.hedgerow.files.Parts;
 import dev.hedgerow.api.Import;
 import dev.hedgerow.cli.session.GraphAddress;
 import dev.hedgerow.cli.session.InputFiles;
@@ -156,27 +159,28 @@ public final class ImportCommand {
         return new GraphFileImport(context, paths, separator, exists).run();
     }
 
-    /**
-     * A directory stands for its files and those of its subdirectories, except hidden ones and
-     * documents.
-     */
-    private static List<String> expanded(List<String> arguments) throws IOException {
+    /** A directory stands for the files below it, except hidden ones and documents. */
+    private List<String> expanded(List<String> arguments) throws IOException {
         var files = new ArrayList<String>();
+        var leftOut = new ArrayList<String>();
         for (String each : arguments) {
             if (!new File(each).isDirectory()) {
                 files.add(each);
                 continue;
             }
-            try (Stream<Path> found = Files.walk(Path.of(each), 2)) {
-                found.filter(file ->
-                                Files.isRegularFile(file)
-                                        && !ZipArchive.isLeftOut(
-                                                Platform.withSlashes(
-                                                        Path.of(each).relativize(file))))
-                        .map(Path::toString)
-                        .sorted()
-                        .forEach(files::add);
+            try (Stream<Path> found = Files.walk(Path.of(each), FileVisitOption.FOLLOW_LINKS)) {
+                for (Path file : found.filter(Files::isRegularFile).sorted().toList()) {
+                    Parts.rejectLog(Platform.withSlashes(file));
+                    String below = Platform.withSlashes(Path.of(each).relativize(file));
+                    (ZipArchive.isLeftOut(below) ? leftOut : files).add(file.toString());
+                }
             }
+        }
+        leftOut.removeIf(file -> !file.matches("(?is).*\\.(csv|tsv|jsonl|ndjson|json|parquet|pq)(\\.gz|\\.zst)?"));
+        if (!leftOut.isEmpty()) {
+            session.warn(Optional.of(List.of(
+                    "Left out %s, such as %s: to import one, name it"
+                            .formatted(TextFormat.plural(leftOut.size(), "hidden file"), leftOut.getFirst()))));
         }
         if (files.isEmpty() && !arguments.isEmpty()) {
             throw UsageErrors.of("No files to import in %s".formatted(arguments.getFirst()));
@@ -208,9 +212,7 @@ public final class ImportCommand {
                 file -> InputFile.parse(file, nulls, InputFile.Progress.NONE);
         var inputs = new ArrayList<>(files.stream().map(parser).toList());
         typed.forEach(each -> each.addTo(inputs, parser.apply(each.file())));
-        return inputs.stream()
-                .map(file ->
-                        mark == null
+        return inputs.stream().map(file -> file.named(Parts.name(Platform.withSlashes(file.path().toAbsolutePath().normalize())))).map(file -> mark == null
                                 ? file
                                 : file.withDecimalMark(mark == DecimalMark.COMMA ? ',' : '.'))
                 .toList();

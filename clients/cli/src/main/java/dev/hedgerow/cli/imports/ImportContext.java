@@ -1,5 +1,6 @@
 package dev.hedgerow.cli.imports;
 
+import dev.hedgerow.files.Parts;
 import dev.hedgerow.api.Import;
 import dev.hedgerow.api.Operation;
 import dev.hedgerow.cli.session.Conflicts;
@@ -208,7 +209,7 @@ record ImportContext(
     /** The message of the commit. */
     String message() {
         return TextFormat.cut(
-                "import " + String.join(", ", files.stream().map(InputFile::name).toList()), 200);
+                "import " + Parts.tables(files.stream().map(InputFile::name).toList()), 200);
     }
 
     /** Begins an import on the server, whose progress the bar shows. */

@@ -1,5 +1,6 @@
 package dev.hedgerow.cli.imports;
 
+import dev.hedgerow.files.Parts;
 import dev.hedgerow.api.Import;
 import dev.hedgerow.api.Import.ColumnChoice;
 import dev.hedgerow.api.Import.FileChoice;
@@ -37,11 +38,12 @@ final class TableUpload implements AutoCloseable {
         var files = new ArrayList<GraphImport.Upload>();
         // files of different directories can have one name, so each gets a number
         for (InputFile file : context.files()) {
-            files.add(
+            String given = Platform.withSlashes(file.path());
+files.add(
                     new GraphImport.Upload(
                             file.path(),
                             Integer.toString(files.size()),
-                            Optional.of(Platform.withSlashes(file.path()))));
+                            Optional.of(Parts.name(given).equals(file.name()) ? given : file.name())));
         }
         upload = context.begin(files);
     }

@@ -1,5 +1,6 @@
 package dev.hedgerow.imports.column;
 
+import dev.hedgerow.files.Parts;
 import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -74,7 +75,8 @@ public final class WordNames {
 
     /** The name of the type for the rows of a file: {@code OrderItem} for order_items.csv. */
     public static String type(String file) {
-        String base = ENDING.matcher(FOLDER.matcher(file).replaceFirst("")).replaceFirst("");
+        String table = FOLDER.matcher(Parts.table(file)).replaceFirst("");
+String base = ENDING.matcher(table).replaceFirst("");
         String plain = NUMBERS.matcher(base).replaceAll("");
         String name = capitals(words(plain));
         return name.isEmpty() || !Character.isLetter(name.charAt(0)) ? "Row" + name : name;

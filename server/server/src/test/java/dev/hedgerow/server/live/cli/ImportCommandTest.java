@@ -101,6 +101,31 @@ class ImportCommandTest {
     }
 
     @Test
+    void directoryOfPartsIsOneTableWithItsPartitions() throws IOException {
+        file("lake/eu/sales/year=2025/region=a%20b/data_0.csv", "amount\n2\n2\n");
+        file("lake/eu/sales/year=2026/region=c/data_0.csv", "amount\n3\n");
+        file("lake/eu/sales/year=2026/region=c/data_1.csv", "amount\n");
+        file("lake/eu/sales/year=2026/region=c/data_2.csv", "");
+        file("lake/shops/part-0.jsonl", "{\"id\": 1}\n");
+        file("lake/shops/part-1.jsonl", "{\"id\": 2, \"name\": \"Mill\"}\n");
+        file("lake/_old.csv", "id\n1\n");
+        String lake = folder.resolve("lake").toString();
+
+        assertThat(run("import", "lake", lake, "--key", "shops=id", "--yes")).as(this::output).isZero();
+        assertThat(run("import", "lake", lake, "--sync", "--yes")).as(this::output).isZero();
+
+        assertThat(output()).contains("Left out 1 hidden file", "_old.csv");
+        out.reset();
+        String cypher = "MATCH (n) RETURN labels(n)[0] AS type, properties(n)['year'] + 1 AS next, properties(n)['region'] AS region, count(*) ORDER BY type, next";
+        assertThat(run("query", "lake", cypher, "--format", "csv")).as(this::output).isZero();
+        assertThat(output().lines().skip(1)).containsExactly("Sale,2026,a b,2", "Sale,2027,c,1", "Shop,,,2");
+
+        file("lake/shops/_delta_log/0.json", "{}");
+        assertThat(run("import", "lake", lake, "--yes")).isNotZero();
+        assertThat(output()).contains("Delta Lake");
+    }
+
+    @Test
     void dryRunIsRejectedWithoutAPreview() throws IOException {
         String notes = file("notes.md", "- A fact.\n").toString();
 

@@ -96,6 +96,20 @@ class SourceTest {
     }
 
     @Test
+    void partitionsAreColumnsAndDeltaTablesAreRefused() {
+        FedGraph graph = items("partitioned");
+        graph.file("orders/country=DE/part-0.csv", "order_id\n7\n");
+        graph.file("orders/country=FR/part-0.csv", "order_id\n8\n");
+        graph.file("notes/day=1/first.csv", "note_id\n5\n");
+        graph.act("touch").await("fresh");
+        assertThat(graph.rows("MATCH (o:Order), (n:Note) RETURN o.country, n.day ORDER BY o.order_id"))
+                .containsExactly("DE|1", "FR|1");
+
+        graph.file("orders/_delta_log/0.json", "{}");
+        assertThat(graph.act("touch").failure()).contains("Delta Lake");
+    }
+
+    @Test
     void optionsBesideTheFilesAcceptTheRowsThatTheErrorsName() {
         FedGraph graph = items("lenient");
         assertThat(change(graph, "1,11\n2,12,13\n").failure())
