@@ -167,3 +167,13 @@ def test_delta_table_is_refused(db: hedgerow.Client, tmp_path: Path) -> None:
     (tmp_path / "part-0.csv").write_text("id\n1\n")
     with pytest.raises(hedgerow.InvalidDataError, match="Delta Lake"):
         db.import_files("delta", tmp_path)
+
+
+def test_options_skip_titles_and_read_dates(db: hedgerow.Client, tmp_path: Path) -> None:
+    file = tmp_path / "shops.csv"
+    file.write_text("Shops\nid,opened,staff\n1,15-Mar-2026,2\nTotal,,2\n")
+    formats = {"shops": {"opened": "dd-MMM-yyyy"}}
+
+    db.import_files("titled", file, skip_lines=1, skip_totals=True, date_formats=formats)
+
+    assert db.graph("titled").query("MATCH (s) RETURN s.id, s.opened.month").rows == [(1, 3)]

@@ -1179,6 +1179,12 @@ export interface FileChoice {
     names?: string[];
     /** Whether the fields that a row of a CSV file lacks are null; by default, such a row is an error */
     padShortRows?: boolean;
+    /** The number of lines above the header of a CSV file; by default, a title there is an error */
+    skipLines?: number;
+    /** Whether the rows of a CSV file that begin with a word such as Total are left out; by default, it is an error if the last row does */
+    skipTotals?: boolean;
+    /** By column, the pattern of its dates, such as `d/M/yy` or `dd-MMM-yyyy HH:mm` */
+    dateFormats?: Record<string, string>;
 }
 
 /** A search by property values. */
@@ -3061,7 +3067,7 @@ export interface Row {
 
 /** Rows that cannot be loaded as they are, and what happens to them. */
 export interface RowProblem {
-    kind: "REPEATED_KEY" | "CREATED_NODE" | "NO_NODE" | "NO_END" | "NO_KEY" | "NUMBERED_ROWS" | "UNCLEAR_NUMBER" | "MIXED_CURRENCIES" | "NOT_FINITE" | "TRIMMED_KEY" | "POSSIBLE_REFERENCE" | "POSSIBLE_NODES" | "SHORT_ROW" | "DROPPED_EDGE" | "UNCLEAR_DATE" | "NO_HEADER" | "UNCLEAR_HEADER" | "BAD_ROW" | "SEVERAL_LABELS" | "UNDIRECTED" | "MARKUP";
+    kind: "REPEATED_KEY" | "CREATED_NODE" | "NO_NODE" | "NO_END" | "NO_KEY" | "NUMBERED_ROWS" | "UNCLEAR_NUMBER" | "MIXED_CURRENCIES" | "NOT_FINITE" | "TRIMMED_KEY" | "POSSIBLE_REFERENCE" | "POSSIBLE_NODES" | "SHORT_ROW" | "DROPPED_EDGE" | "UNCLEAR_DATE" | "ODD_NUMBER" | "ODD_DATE" | "NO_HEADER" | "UNCLEAR_HEADER" | "BAD_ROW" | "SEVERAL_LABELS" | "UNDIRECTED" | "MARKUP";
     /** The names of the files */
     table: string;
     /** The column, or the columns of a key */

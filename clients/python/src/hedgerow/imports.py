@@ -57,6 +57,9 @@ class ImportOptions(TypedDict, total=False):
         nulls: Words that mean null in every column, also in strings.
         decimal_mark: The decimal separator, for ambiguous numbers such as 1.605.
         date_order: Whether 01/02/2026 is in February (``dmy``) or January (``mdy``).
+        date_formats: By table and column, the pattern of its dates, such as ``d/M/yy``.
+        skip_lines: The number of lines above the header of CSV files, such as a title.
+        skip_totals: Whether to omit the rows of CSV files that begin with a word such as Total.
         skip_bad_rows: Omits rows that cannot be read, or lack their key or an end, and counts
             them in ``problems``.
         pad_short_rows: Reads the fields that a row of a CSV file lacks as null.
@@ -90,6 +93,9 @@ class ImportOptions(TypedDict, total=False):
     nulls: Collection[str]
     decimal_mark: Literal["point", "comma"]
     date_order: Literal["dmy", "mdy"]
+    date_formats: Mapping[str, Mapping[str, str]]
+    skip_lines: int
+    skip_totals: bool
     skip_bad_rows: bool
     pad_short_rows: bool
     encoding: str
@@ -175,7 +181,13 @@ def file_choices(
             of(table)[field] = _names(columns)
     for table in _names(given.get("nodes", ())):
         of(table)["node"] = True
-    csv = {name: given[name] for name in ("encoding", "separator", "header") if name in given}
+    for table, formats in given.get("date_formats", {}).items():
+        of(table)["dateFormats"] = dict(formats)
+    csv = _body(
+        **{name: given.get(name) for name in ("encoding", "separator", "header")},
+        skipLines=given.get("skip_lines"),
+        skipTotals=given.get("skip_totals"),
+    )
     choices: dict[str, dict[str, Any]] = {
         file: {} for names in files.values() for file in _names(names)
     }

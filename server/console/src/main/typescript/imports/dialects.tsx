@@ -2,10 +2,18 @@
 import type { ReactNode } from "react";
 import type { FileChoice } from "hedgerow-client/api";
 
-type Setting = "encoding" | "separator" | "header" | "dateOrder" | "skipBadRows" | "padShortRows";
+type Setting =
+    | "encoding"
+    | "separator"
+    | "header"
+    | "skipLines"
+    | "skipTotals"
+    | "dateOrder"
+    | "skipBadRows"
+    | "padShortRows";
 
 /** The first option of each sends nothing, so the choice of an earlier import applies. */
-const SETTINGS: { name: Setting; label: string; onlyCsv?: true; options: [string, (string | boolean)?][] }[] = [
+const SETTINGS: { name: Setting; label: string; onlyCsv?: true; options: [string, (string | boolean | number)?][] }[] = [
     {
         name: "encoding",
         label: "Encoding",
@@ -35,6 +43,21 @@ const SETTINGS: { name: Setting; label: string; onlyCsv?: true; options: [string
         label: "First line",
         onlyCsv: true,
         options: [["Detect the header"], ["With a header", true], ["Without a header", false]],
+    },
+    {
+        name: "skipLines",
+        label: "Title",
+        onlyCsv: true,
+        options: [
+            ["Stop at a title"],
+            ...Array.from({ length: 11 }, (_, lines): [string, number] => [`Skip lines: ${lines}`, lines]),
+        ],
+    },
+    {
+        name: "skipTotals",
+        label: "Totals",
+        onlyCsv: true,
+        options: [["Stop at totals"], ["Skip totals", true], ["Keep totals", false]],
     },
     { name: "dateOrder", label: "Dates", options: [["Detect dates"], ["Day first", "dmy"], ["Month first", "mdy"]] },
     { name: "skipBadRows", label: "Bad rows", options: [["Stop at bad rows"], ["Skip bad rows", true]] },

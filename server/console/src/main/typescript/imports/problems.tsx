@@ -67,6 +67,12 @@ function described({ kind, column, type, rows, created, examples }: RowProblem):
                 `${column} has dates that can begin with the day or the month`,
                 "It stays text, unless an import option decides.",
             ];
+        case "ODD_NUMBER":
+        case "ODD_DATE":
+            return [
+                `${column} looks like ${kind === "ODD_DATE" ? "dates" : "numbers"}, but has the value ${examples.join("")}`,
+                "It stays text, unless you correct such values or read them as null.",
+            ];
         case "NO_HEADER":
             return ["the first line looks like the others", "It is read as a row, unless an import option decides."];
         case "UNCLEAR_HEADER":

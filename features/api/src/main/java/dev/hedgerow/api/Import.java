@@ -124,6 +124,12 @@ public final class Import {
      * @param names the columns of a CSV file without a header
      * @param padShortRows whether the fields that a row of a CSV file lacks are null; by default,
      *     such a row is an error
+     * @param skipLines the number of lines above the header of a CSV file; by default, a title
+     *     there is an error
+     * @param skipTotals whether the rows of a CSV file that begin with a word such as Total are
+     *     left out; by default, it is an error if the last row does
+     * @param dateFormats by column, the pattern of its dates, such as {@code d/M/yy} or {@code
+     *     dd-MMM-yyyy HH:mm}
      */
     public record FileChoice(
             Optional<String> type,
@@ -137,7 +143,10 @@ public final class Import {
             @Constraint(oneOf = {"dmy", "mdy"}) Optional<String> dateOrder,
             Optional<Boolean> skipBadRows,
             Optional<List<String>> names,
-            Optional<Boolean> padShortRows) {
+            Optional<Boolean> padShortRows,
+            Optional<Integer> skipLines,
+            Optional<Boolean> skipTotals,
+            Optional<Map<String, String>> dateFormats) {
         /** The choice of a separator, and of nothing else. */
         public static FileChoice separatedBy(String separator) {
             return new FileChoice(
@@ -148,6 +157,9 @@ public final class Import {
                     Optional.empty(),
                     Optional.empty(),
                     Optional.of(separator),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
                     Optional.empty(),
                     Optional.empty(),
                     Optional.empty(),

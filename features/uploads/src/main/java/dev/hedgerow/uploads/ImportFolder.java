@@ -1,7 +1,7 @@
 package dev.hedgerow.uploads;
 
-import dev.hedgerow.files.Parts;
 import dev.hedgerow.api.Import.LoadedImport;
+import dev.hedgerow.files.Parts;
 import dev.hedgerow.files.RowSource;
 import dev.hedgerow.graph.ImportRequest;
 import dev.hedgerow.imports.ConvertedBytes;
@@ -228,7 +228,7 @@ final class ImportFolder implements AutoCloseable {
     }
 
     private static void checkOrigin(String name, String origin) {
-Parts.rejectLog(origin);
+        Parts.rejectLog(origin);
         if (ZipArchive.isArchive(name)
                 || origin.indexOf(0) >= 0
                 || Set.of("", ".", "..").contains(lastPart(origin))) {

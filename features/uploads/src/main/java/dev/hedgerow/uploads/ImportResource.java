@@ -1,6 +1,5 @@
 package dev.hedgerow.uploads;
 
-import dev.hedgerow.files.Parts;
 import dev.hedgerow.api.Endpoint;
 import dev.hedgerow.api.Import;
 import dev.hedgerow.api.Import.FileChoice;
@@ -25,11 +24,13 @@ import dev.hedgerow.core.route.Reply;
 import dev.hedgerow.core.route.Route;
 import dev.hedgerow.core.row.LoadResource;
 import dev.hedgerow.core.row.RowViews;
+import dev.hedgerow.files.Parts;
 import dev.hedgerow.graph.Dataset;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.imports.Dialect;
 import dev.hedgerow.imports.GraphFormat;
 import dev.hedgerow.imports.GraphRows;
 import dev.hedgerow.imports.InputFile;
@@ -40,7 +41,6 @@ import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
-import dev.hedgerow.kernel.Platform;
 import dev.hedgerow.kernel.ValueMap;
 import dev.hedgerow.reviews.ReviewResource;
 import dev.hedgerow.schema.Schemas;
@@ -240,16 +240,18 @@ final class ImportResource {
             var mapping = new DatasetMapper(body, view);
             mapping.checkDataset(
                     folder.paths().stream()
-                            .flatMap(file -> Stream.concat(Stream.of(folder.proposedName(file)), folder.archiveOf(folder.nameOf(file)).stream()))
+                            .flatMap(file ->
+                                    Stream.concat(
+                                            Stream.of(folder.proposedName(file)),
+                                            folder.archiveOf(folder.nameOf(file)).stream()))
                             .toList());
             boolean isCsv =
                     body.files().orElse(Map.of()).values().stream()
                             .anyMatch(each -> dialect(Optional.of(each)).isForCsv());
             boolean isKnownTable =
                     folder.paths().stream()
-                            .anyMatch(file ->
-                                    mapping.tableOf(folder.proposedName(file))
-                                            .isPresent());
+                            .anyMatch(
+                                    file -> mapping.tableOf(folder.proposedName(file)).isPresent());
             return folder.format()
                     .filter(format ->
                             !format.canBeTable()
@@ -279,7 +281,9 @@ final class ImportResource {
             Path file, ImportChoices body, ImportFolder folder) {
         Map<String, FileChoice> choices = body.files().orElse(Map.of());
         String name = folder.nameOf(file);
-        return dialect(choiceFor(file, folder, choices).or(() -> folder.archiveOf(name).map(choices::get)))
+        return dialect(
+                        choiceFor(file, folder, choices)
+                                .or(() -> folder.archiveOf(name).map(choices::get)))
                 .separator();
     }
 
@@ -418,10 +422,13 @@ final class ImportResource {
     }
 
     /** The names under which a proposal shows a file or its table are valid too. */
-    private static Optional<FileChoice> choiceFor(Path file, ImportFolder folder, Map<String, FileChoice> choices) {
+    private static Optional<FileChoice> choiceFor(
+            Path file, ImportFolder folder, Map<String, FileChoice> choices) {
         String shown = folder.proposedName(file);
         return Stream.of(folder.nameOf(file), shown, Parts.table(shown))
-                .filter(choices::containsKey).findFirst().map(choices::get);
+                .filter(choices::containsKey)
+                .findFirst()
+                .map(choices::get);
     }
 
     private static void checkArchive(String name, FileChoice choice) {
@@ -471,30 +478,37 @@ final class ImportResource {
                         edges);
         var file =
                 new InputFile(
-                        path,
-                        targets,
-                        leftOut,
-                        ValueMap.setOf(all.nulls().orElse(List.of())),
-                        all.decimalMark().map(mark -> mark == Import.DecimalMark.COMMA ? ',' : '.'),
-                        table.withReferences(references)
-                                .withEnds(choice.flatMap(FileChoice::ends).orElse(List.of())),
-                        dialect(choice), progress).named(folder.proposedName(path));
+                                path,
+                                targets,
+                                leftOut,
+                                ValueMap.setOf(all.nulls().orElse(List.of())),
+                                all.decimalMark()
+                                        .map(mark -> mark == Import.DecimalMark.COMMA ? ',' : '.'),
+                                table.withReferences(references)
+                                        .withEnds(
+                                                choice.flatMap(FileChoice::ends).orElse(List.of())),
+                                dialect(choice),
+                                progress)
+                        .named(folder.proposedName(path));
         return folder.archiveOf(folder.nameOf(path))
                 .map(choices::get)
-                .filter(_ -> file.dialect().equals(InputFile.Dialect.DEFAULT))
+                .filter(_ -> file.dialect().equals(Dialect.DEFAULT))
                 .map(shared -> file.withShared(dialect(Optional.of(shared))))
                 .orElse(file);
     }
 
-    private static InputFile.Dialect dialect(Optional<FileChoice> choice) {
-        return new InputFile.Dialect(
-                choice.flatMap(FileChoice::encoding).map(InputFile.Dialect::charset),
-                choice.flatMap(FileChoice::separator).map(InputFile.Dialect::separatorOf),
+    private static Dialect dialect(Optional<FileChoice> choice) {
+        return new Dialect(
+                choice.flatMap(FileChoice::encoding).map(Dialect::charset),
+                choice.flatMap(FileChoice::separator).map(Dialect::separatorOf),
                 choice.flatMap(FileChoice::header),
                 choice.flatMap(FileChoice::names).orElse(List.of()),
                 choice.flatMap(FileChoice::dateOrder).map(ImportResource::isDayFirst),
                 choice.flatMap(FileChoice::skipBadRows).orElse(false),
-                choice.flatMap(FileChoice::padShortRows).orElse(false));
+                choice.flatMap(FileChoice::padShortRows).orElse(false),
+                choice.flatMap(FileChoice::skipLines),
+                choice.flatMap(FileChoice::skipTotals),
+                choice.flatMap(FileChoice::dateFormats).orElse(Map.of()));
     }
 
     private Reply load(Call call, LoadImportRequest request) {

@@ -259,7 +259,9 @@ final class KnownTable {
         ignored.removeIf(column -> isIncluded.test(file.path(), column));
         boolean statesType =
                 options.chosen().contains("type") || similarity(mapping.files(), file.name()) == 0;
-        return new InputFile(file.path(), file.name(),
+        return new InputFile(
+                file.path(),
+                file.name(),
                 targets,
                 ignored,
                 statesNulls ? file.nulls() : ValueMap.setOf(options.nulls()),

@@ -1,14 +1,20 @@
 package dev.hedgerow.uploads;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_EMPTY;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.hedgerow.api.Import;
 import dev.hedgerow.graph.Dataset;
+import dev.hedgerow.imports.Dialect;
 import dev.hedgerow.imports.InputFile;
 import dev.hedgerow.imports.ProposedTable;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -30,10 +36,14 @@ record TableOptions(
         Optional<Import.MissingNode> missing,
         List<String> leftOut,
         List<String> chosen,
-        List<StoredAnswer> answers) {
+        List<StoredAnswer> answers,
+        @JsonInclude(NON_EMPTY) Optional<Integer> skipLines,
+        @JsonInclude(NON_EMPTY) Optional<Boolean> skipTotals,
+        @JsonInclude(NON_EMPTY) Map<String, String> dateFormats) {
     TableOptions {
         // As in all metadata, a missing field has its default (decision 0169).
         answers = new ArrayList<>(Objects.requireNonNullElse(answers, List.of()));
+        dateFormats = new TreeMap<>(Objects.requireNonNullElse(dateFormats, Map.of()));
     }
 
     static Optional<TableOptions> of(Dataset.Table table) {
@@ -53,15 +63,17 @@ record TableOptions(
             Optional<TableOptions> earlier) {
         InputFile first = files.getFirst();
         // One file's encoding must not be applied to the others.
-        InputFile.Dialect dialect =
+        Dialect dialect =
                 files.stream().map(InputFile::dialect).allMatch(first.dialect()::equals)
                         ? first.dialect()
-                        : InputFile.Dialect.DEFAULT;
+                        : Dialect.DEFAULT;
 
         var leftOut = new TreeSet<>(earlier.map(TableOptions::leftOut).orElse(List.of()));
         files.forEach(file -> leftOut.addAll(file.leftOut()));
         table.columns().forEach(column -> leftOut.remove(column.name()));
         table.references().forEach(reference -> leftOut.remove(reference.column()));
+        var dateFormats = new TreeMap<>(earlier.map(TableOptions::dateFormats).orElse(Map.of()));
+        files.forEach(file -> dateFormats.putAll(file.dialect().dateFormats()));
         var chosen = new ArrayList<String>();
         if (files.stream().anyMatch(file -> file.choice().type().isPresent())) {
             chosen.add("type");
@@ -81,7 +93,10 @@ record TableOptions(
                 missing,
                 List.copyOf(leftOut),
                 chosen,
-                earlier.map(TableOptions::answers).orElse(List.of()));
+                earlier.map(TableOptions::answers).orElse(List.of()),
+                dialect.skipLines(),
+                dialect.skipTotals(),
+                dateFormats);
     }
 
     boolean statesKey() {
@@ -93,16 +108,27 @@ record TableOptions(
     }
 
     InputFile withDialect(InputFile file) {
-        InputFile.Dialect own = file.dialect();
+        Dialect own = file.dialect();
         var dialect =
-                new InputFile.Dialect(
-                        own.encoding().or(() -> encoding.map(InputFile.Dialect::charset)),
+                new Dialect(
+                        own.encoding().or(() -> encoding.map(Dialect::charset)),
                         own.separator().or(() -> separator),
                         own.header().or(() -> header),
                         own.header().isPresent() ? own.columns() : names,
                         own.dayFirst().or(() -> dayFirst),
                         own.skipBadRows(),
-                        own.padShortRows());
-        return own.isForCsv() ? file.with(file.choice(), dialect) : file.withShared(dialect);
+                        own.padShortRows(),
+                        own.skipLines().or(() -> skipLines),
+                        own.skipTotals().or(() -> skipTotals),
+                        own.dateFormats());
+        InputFile read =
+                own.isForCsv() ? file.with(file.choice(), dialect) : file.withShared(dialect);
+        var formats = new TreeMap<>(dateFormats);
+        if (!formats.isEmpty()) {
+            formats.keySet()
+                    .retainAll(read.names(found -> found.containsAll(dateFormats.keySet())));
+        }
+        formats.putAll(own.dateFormats());
+        return read.with(read.choice(), read.dialect().with(read.dialect().columns(), formats));
     }
 }

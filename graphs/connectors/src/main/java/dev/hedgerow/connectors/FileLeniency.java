@@ -2,6 +2,7 @@ package dev.hedgerow.connectors;
 
 import dev.hedgerow.egress.Location;
 import dev.hedgerow.files.JsonTree;
+import dev.hedgerow.imports.Dialect;
 import dev.hedgerow.imports.InputFile;
 import dev.hedgerow.imports.RowProblem;
 import dev.hedgerow.kernel.Failure;
@@ -18,12 +19,19 @@ import java.util.Optional;
  *
  * @param nulls words that mean null
  */
-record FileLeniency(boolean skipBadRows, boolean padShortRows, List<String> nulls) {
+record FileLeniency(
+        boolean skipBadRows,
+        boolean padShortRows,
+        List<String> nulls,
+        Optional<Integer> skipLines,
+        Optional<Boolean> skipTotals) {
     private static final String FILE = "_import.json";
     private static final int BYTES_MAX = 64 << 10;
     private static final String SKIP = "skipBadRows";
     private static final String PAD = "padShortRows";
     private static final String NULLS = "nulls";
+    private static final String LINES = "skipLines";
+    private static final String TOTALS = "skipTotals";
 
     /** Accepts nothing without that file. Fails with INVALID_REQUEST for an invalid one. */
     static FileLeniency read(Location location, List<Location.File> listing) {
@@ -40,7 +48,11 @@ record FileLeniency(boolean skipBadRows, boolean padShortRows, List<String> null
         fields.forEach((name, value) -> {
             boolean isValid =
                     switch (String.valueOf(name)) {
-                        case SKIP, PAD -> value instanceof Boolean;
+                        case SKIP, PAD, TOTALS -> value instanceof Boolean;
+                        case LINES ->
+                                value instanceof Long lines
+                                        && lines >= 0
+                                        && lines <= Integer.MAX_VALUE;
                         case NULLS ->
                                 value instanceof List<?> words
                                         && words.stream().allMatch(String.class::isInstance);
@@ -55,27 +67,32 @@ record FileLeniency(boolean skipBadRows, boolean padShortRows, List<String> null
                 fields.get(PAD) instanceof Boolean pads && pads,
                 fields.get(NULLS) instanceof List<?> words
                         ? words.stream().map(String::valueOf).toList()
-                        : List.of());
+                        : List.of(),
+                Optional.ofNullable((Long) fields.get(LINES)).map(Long::intValue),
+                Optional.ofNullable((Boolean) fields.get(TOTALS)));
     }
 
     private static HedgerowException invalid(String found) {
         return HedgerowException.of(
                 Failure.INVALID_REQUEST,
-                "%s must be an object with the optional booleans '%s' and '%s' and the list of strings '%s', got %s: correct it"
-                        .formatted(FILE, SKIP, PAD, NULLS, found));
+                "%s must be an object with the optional booleans '%s', '%s' and '%s', the count '%s' and the list of strings '%s', got %s: correct it"
+                        .formatted(FILE, SKIP, PAD, TOTALS, LINES, NULLS, found));
     }
 
     InputFile input(Path file, InputFile.Progress progress) {
         return InputFile.parse(file.toString(), nulls, progress)
                 .withShared(
-                        new InputFile.Dialect(
+                        new Dialect(
                                 Optional.empty(),
                                 Optional.empty(),
                                 Optional.empty(),
                                 List.of(),
                                 Optional.empty(),
                                 skipBadRows,
-                                padShortRows));
+                                padShortRows,
+                                skipLines,
+                                skipTotals,
+                                Map.of()));
     }
 
     /** How to accept one of {@link dev.hedgerow.imports.Proposal#unaccepted}. */
@@ -105,6 +122,15 @@ record FileLeniency(boolean skipBadRows, boolean padShortRows, List<String> null
                                                 .replace(
                                                         "skip such rows (--skip-bad-rows)",
                                                         skipping())
+                                                .replaceAll(
+                                                        " with --skip-lines (\\d+)",
+                                                        remedy("", LINES, "$1"))
+                                                .replace(
+                                                        " with --skip-totals",
+                                                        remedy("", TOTALS, "true"))
+                                                .replace(
+                                                        " with --no-skip-totals",
+                                                        remedy("", TOTALS, "false"))
                                                 .replaceFirst(
                                                         "(, or )?name its encoding \\(.*\\)", "")))
                         .toList();

@@ -1,8 +1,7 @@
 package dev.hedgerow.connectors;
 
-import java.util.stream.Collectors;
-import dev.hedgerow.files.Parts;
 import dev.hedgerow.egress.Location;
+import dev.hedgerow.files.Parts;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowSource;
 import dev.hedgerow.imports.ImportOptions;
@@ -35,6 +34,7 @@ import java.util.Set;
 import java.util.function.LongConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -48,7 +48,8 @@ public final class FileSnapshot implements AutoCloseable {
     private static final Pattern HIDDEN = Pattern.compile("(.*/)?[._].*");
 
     /** A log is hidden itself, and counts unless its table is hidden too. */
-    private static final Pattern IN_HIDDEN_TABLE = Pattern.compile("(.*/)?[._].*/(_delta_log|\\.hoodie|metadata)/.*");
+    private static final Pattern IN_HIDDEN_TABLE =
+            Pattern.compile("(.*/)?[._].*/(_delta_log|\\.hoodie|metadata)/.*");
 
     private static final Pattern ROWS =
             Pattern.compile("(?i).*?(\\.(csv|tsv|jsonl|ndjson|json|parquet|pq)(\\.gz)?)");
@@ -103,10 +104,14 @@ public final class FileSnapshot implements AutoCloseable {
         return all.stream().filter(each -> !HIDDEN.matcher(each.name()).matches()).toList();
     }
 
-    private List<InputFile> copy(Location location, SourceSchema previous, LongConsumer progress) throws IOException {
+    private List<InputFile> copy(Location location, SourceSchema previous, LongConsumer progress)
+            throws IOException {
         List<Location.File> all = location.list();
-        all.stream().map(Location.File::name).filter(name -> !IN_HIDDEN_TABLE.matcher(name).matches()).forEach(Parts::rejectLog);
-FileLeniency leniency = FileLeniency.read(location, all);
+        all.stream()
+                .map(Location.File::name)
+                .filter(name -> !IN_HIDDEN_TABLE.matcher(name).matches())
+                .forEach(Parts::rejectLog);
+        FileLeniency leniency = FileLeniency.read(location, all);
         List<Location.File> listing = visible(all);
         if (listing.size() > FILES_MAX
                 || listing.stream().mapToLong(Location.File::bytes).sum() > BYTES_MAX) {
@@ -125,13 +130,17 @@ FileLeniency leniency = FileLeniency.read(location, all);
             String name = name(location, file.name(), inputs.size() + rows.group(1), previous);
             Path copy =
                     Files.createDirectories(folder.resolve("in" + inputs.size()))
-                            .resolve(Platform.fileName(name.replaceFirst(".*/", "").replace(':', '_')));
+                            .resolve(
+                                    Platform.fileName(
+                                            name.replaceFirst(".*/", "").replace(':', '_')));
             progress.accept(0);
             try (InputStream bytes = location.read(file.name());
                     OutputStream target = DiskClaim.create(copy)) {
                 bytes.transferTo(target);
             }
-            inputs.add(leniency.input(copy, (_, bytes, _) -> progress.accept(bytes)).named(name.contains("/") ? name : String.valueOf(copy.getFileName())));
+            inputs.add(
+                    leniency.input(copy, (_, bytes, _) -> progress.accept(bytes))
+                            .named(name.contains("/") ? name : String.valueOf(copy.getFileName())));
         }
         if (inputs.isEmpty()) {
             throw HedgerowException.of(
@@ -151,15 +160,21 @@ FileLeniency leniency = FileLeniency.read(location, all);
      *
      * @param number makes a name unique, and has its ending
      */
-    private static String name(Location location, String path, String number, SourceSchema previous) {
+    private static String name(
+            Location location, String path, String number, SourceSchema previous) {
         String top = path.split("/", 2)[0];
         String shared = Parts.name(location.toString().replaceFirst("/?$", "/") + path);
         String own = top.equals(path) ? path : top + "-" + number;
         String type = InputFile.typeName(own);
-        boolean isShared = Parts.isPart(path)
-                ? type.equals(InputFile.typeName(shared)) || !previous.names().containsKey(type)
-                : top.contains("=");
-        return isShared ? shared : Stream.concat(Parts.partitions(path).stream(), Stream.of(own)).collect(Collectors.joining("/"));
+        boolean isShared =
+                Parts.isPart(path)
+                        ? type.equals(InputFile.typeName(shared))
+                                || !previous.names().containsKey(type)
+                        : top.contains("=");
+        return isShared
+                ? shared
+                : Stream.concat(Parts.partitions(path).stream(), Stream.of(own))
+                        .collect(Collectors.joining("/"));
     }
 
     private Proposal convert(List<InputFile> inputs, SourceSchema previous) throws IOException {

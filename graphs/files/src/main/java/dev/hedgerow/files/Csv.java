@@ -5,6 +5,7 @@ import dev.hedgerow.files.text.CsvSource;
 import dev.hedgerow.files.text.Input;
 import java.io.InputStream;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Format of CSV files: RFC 4180 in UTF-8 with a header line. A byte order mark, any line ending and
  * quoted line endings are allowed. If the header has no comma, a semicolon or tab separates fields.
- * A {@link CsvLayout} maps columns to properties.
+ * Blank lines are skipped, and so is Excel's first line {@code sep=;}. A {@link CsvLayout} maps
+ * columns to properties.
  *
  * <p>Files of pandas and R are read unchanged: a first column without a name is left out, other
  * columns without a name must be empty, and a repeated column must have the same values.
@@ -35,38 +37,49 @@ public final class Csv {
      * @throws dev.hedgerow.kernel.HedgerowException {@code INPUT_OUTPUT} when it cannot be opened
      */
     public static RowSource open(CsvLayout mapping) {
-        return new CsvSource(mapping, Input.open(mapping.file()));
+        return new CsvSource(mapping, Input.open(mapping.file()), Options.PLAIN);
     }
 
     /** Reads a stream, which the source closes; places name the mapping's file. */
     public static RowSource of(CsvLayout mapping, InputStream stream, OptionalLong bytesTotal) {
-        return new CsvSource(mapping, new Input(stream, mapping.file().toString(), bytesTotal));
+        return of(mapping, stream, bytesTotal, Options.PLAIN);
     }
 
     /**
-     * Like {@link #of(CsvLayout, InputStream, OptionalLong)} in any encoding.
+     * How a file differs from the plain format.
      *
+     * @param separator empty if the first line shows it
      * @param columns present if the file has no header; an empty list means {@code column_1} and so
      *     on
-     * @param separator empty if the first line shows it
      * @param shortRows present to read the file as a spreadsheet: records without any value are
-     *     skipped, and those with too few fields end in nulls. It gets the lines of the latter
+     *     skipped, those with too few fields end in nulls, and spaces after each separator of the
+     *     first line make spaces around fields padding. It gets the lines of the short records
+     * @param skipLines the number of lines above the table
+     * @param skipTotals whether records such as {@code Total,,100} are skipped; if empty, it is an
+     *     error that one is the last
      */
-    public static RowSource of(
-            CsvLayout mapping,
-            InputStream stream,
-            OptionalLong bytesTotal,
+    public record Options(
             Charset encoding,
             Optional<Character> separator,
             Optional<List<String>> columns,
-            Optional<LongConsumer> shortRows) {
+            Optional<LongConsumer> shortRows,
+            int skipLines,
+            Optional<Boolean> skipTotals) {
+        private static final Options PLAIN =
+                new Options(
+                        StandardCharsets.UTF_8,
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        0,
+                        Optional.of(false));
+    }
+
+    /** Like {@link #of(CsvLayout, InputStream, OptionalLong)} with options. */
+    public static RowSource of(
+            CsvLayout mapping, InputStream stream, OptionalLong bytesTotal, Options options) {
         return new CsvSource(
-                mapping,
-                new Input(stream, mapping.file().toString(), bytesTotal),
-                encoding,
-                separator,
-                columns,
-                shortRows);
+                mapping, new Input(stream, mapping.file().toString(), bytesTotal), options);
     }
 
     /**

@@ -3,9 +3,9 @@ package dev.hedgerow.files;
 import dev.hedgerow.files.text.Input;
 import dev.hedgerow.files.text.JsonArraySource;
 import dev.hedgerow.files.text.JsonLinesSource;
+import dev.hedgerow.files.text.JsonTreeParser;
 import dev.hedgerow.kernel.Violation;
 import java.io.InputStream;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -40,17 +40,16 @@ public final class JsonObjects {
     }
 
     private static Row row(SourceLocation place, String line) {
-        if (JsonTree.parse(line).map(JsonTree::root).orElse(null) instanceof Map<?, ?> members) {
-            var values = LinkedHashMap.<String, @Nullable Object>newLinkedHashMap(members.size());
-            members.forEach((name, value) -> values.put(String.valueOf(name), value));
-            return node(place, values);
-        }
-        return new Row.BadRow(
-                place,
-                new Violation(
-                        place.toString(),
-                        "the line is not a JSON object",
-                        "write one object on each line, as in {\"id\": 1}"));
+        return switch (JsonTreeParser.parse(place, line, false)) {
+            case JsonTreeParser.Parsed object -> node(place, object.members());
+            case JsonTreeParser.Refused(Violation violation) ->
+                    new Row.BadRow(
+                            place,
+                            new Violation(
+                                    place.toString(),
+                                    violation.problem(),
+                                    "write one valid object on each line, as in {\"id\": 1, \"size\": null}"));
+        };
     }
 
     /** A row of a table, whose type only its reader knows. */

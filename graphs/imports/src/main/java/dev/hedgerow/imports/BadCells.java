@@ -86,7 +86,9 @@ final class BadCells {
                                                 .formatted(
                                                         nulls,
                                                         ShellWords.quoted(
-                                                                Parts.table(file.name()) + "." + name)))
+                                                                Parts.table(file.name())
+                                                                        + "."
+                                                                        + name)))
                                 .of(property()));
     }
 }

@@ -71,7 +71,8 @@ public record ColumnAliases(Map<String, String> renamed, List<String> empty) {
         targets.replaceAll((_, column) -> name(column));
         TableChoice own = file.choice();
         return new InputFile(
-                file.path(), file.name(),
+                file.path(),
+                file.name(),
                 targets,
                 ValueMap.setOf(names(file.leftOut())),
                 file.nulls(),

@@ -37,10 +37,10 @@ final class Drafts {
                             .type()
                             .map(type ->
                                     chosen.computeIfAbsent(
-                                            List.of(type, ends, shape(file)),
-                                            _ -> file.typeName()))
+                                            List.of(type, ends, shape(file)), _ -> file.typeName()))
                             .orElseGet(file::typeName);
-            groups.computeIfAbsent(isDeclared ? Set.of(file.choice().qualifiedName()) : shape(file),
+            groups.computeIfAbsent(
+                            isDeclared ? Set.of(file.choice().qualifiedName()) : shape(file),
                             _ -> new LinkedHashMap<>())
                     .computeIfAbsent(
                             isDeclared ? WordNames.type(file.choice().qualifiedName()) : name,
@@ -63,7 +63,9 @@ final class Drafts {
 
     /** What the files of one table share. A part can be empty, or lack a column of others. */
     private static Set<String> shape(InputFile file) {
-        return Parts.isPart(file.name()) && file.name().contains("/") ? Set.of("/") : file.columns();
+        return Parts.isPart(file.name()) && file.name().contains("/")
+                ? Set.of("/")
+                : file.columns();
     }
 
     /**

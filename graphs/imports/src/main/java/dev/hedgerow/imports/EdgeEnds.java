@@ -84,6 +84,7 @@ record EdgeEnds(ColumnProfile from, ColumnProfile to) {
 
     private static boolean canBeEnd(ColumnProfile column) {
         return !column.shapes().areLists()
+                && !column.looksLikeDates()
                 && column.isKeyable()
                 && column.apparentFormat()
                         .filter(each -> each == ValueFormat.TEXT || each == ValueFormat.INTEGER)

@@ -73,6 +73,7 @@ final class GraphFiles {
         for (InputFile file : files) {
             if (!file.choice().equals(TableChoice.NONE)
                     || !file.targets().isEmpty()
+                    || !file.dialect().dateFormats().isEmpty()
                     || !file.leftOut().isEmpty()) {
                 throw HedgerowException.of(
                         Failure.INVALID_REQUEST,

@@ -1,16 +1,15 @@
 package dev.hedgerow.imports;
 
-import dev.hedgerow.files.JsonObjects;
-import dev.hedgerow.files.JsonTree;
-import dev.hedgerow.files.Parts;
 import dev.hedgerow.files.Csv;
 import dev.hedgerow.files.CsvLayout;
+import dev.hedgerow.files.JsonObjects;
+import dev.hedgerow.files.JsonTree;
 import dev.hedgerow.files.Parquet;
+import dev.hedgerow.files.Parts;
 import dev.hedgerow.files.RawVector;
 import dev.hedgerow.files.RealList;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowBatch;
-import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.files.RowSource;
 import dev.hedgerow.imports.batch.BatchReader;
 import dev.hedgerow.imports.column.ImportResources;
@@ -22,7 +21,6 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.kernel.ValueMap;
 import java.io.IOException;
-import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -55,7 +53,9 @@ import org.jspecify.annotations.Nullable;
  * @param header how the columns differ from those of earlier releases
  * @param progress receives the progress of each reading
  */
-public record InputFile(Path path, String name,
+public record InputFile(
+        Path path,
+        String name,
         Map<String, String> targets,
         Set<String> leftOut,
         Set<String> nulls,
@@ -81,108 +81,6 @@ public record InputFile(Path path, String name,
     private static final int SAMPLE_CHARACTERS_MAX = 1 << 20;
 
     private static final String TYPE = "Row";
-
-    /**
-     * How a file is written. Encoding, separator, header and columns are only for CSV.
-     *
-     * @param encoding UTF-8 if empty
-     * @param separator of the fields; empty if the first line shows it
-     * @param header whether the first line names the columns; empty to find that out
-     * @param columns the names for a file without a header; numbered if empty
-     * @param dayFirst whether 01/02/2026 is in February; empty if other values must show it
-     * @param skipBadRows whether rows that cannot be read, or lack their key or an end, are left
-     *     out and reported
-     * @param padShortRows whether the fields that a row lacks are null
-     */
-    public record Dialect(
-            Optional<Charset> encoding,
-            Optional<Character> separator,
-            Optional<Boolean> header,
-            List<String> columns,
-            Optional<Boolean> dayFirst,
-            boolean skipBadRows,
-            boolean padShortRows) {
-        public static final Dialect DEFAULT =
-                new Dialect(
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty(),
-                        List.of(),
-                        Optional.empty(),
-                        false,
-                        false);
-
-        public Dialect {
-            if (columns.size() > Csv.MAX_COLUMNS) {
-                throw HedgerowException.of(
-                        Failure.INVALID_REQUEST,
-                        "A file must have at most %,d column names, got %,d"
-                                .formatted(Csv.MAX_COLUMNS, columns.size()));
-            }
-            columns = List.copyOf(columns);
-            header = columns.isEmpty() ? header : Optional.of(false);
-        }
-
-        /**
-         * @throws HedgerowException INVALID_REQUEST for an unknown name
-         */
-        public static Charset charset(String name) {
-            try {
-                return Charset.forName(name);
-            } catch (IllegalArgumentException e) {
-                throw HedgerowException.causedBy(
-                        e,
-                        Failure.INVALID_REQUEST,
-                        "Unknown encoding '%.40s': expected a name such as windows-1252 or UTF-16"
-                                .formatted(name));
-            }
-        }
-
-        /**
-         * @param text one character, or {@code tab}
-         * @throws HedgerowException INVALID_REQUEST
-         */
-        public static char separatorOf(String text) {
-            if (text.equals("tab") || text.equals("\\t")) {
-                return '\t';
-            }
-            if (text.length() != 1 || "\"\r\n".contains(text)) {
-                throw HedgerowException.of(
-                        Failure.INVALID_REQUEST,
-                        "Invalid separator '%.40s': expected 'tab', or one character that is neither a double quote nor a line break"
-                                .formatted(text));
-            }
-            return text.charAt(0);
-        }
-
-        /** Whether it has a setting that only CSV has. */
-        public boolean isForCsv() {
-            return encoding.isPresent() || separator.isPresent() || header.isPresent();
-        }
-
-        /** Without the settings that only CSV has. */
-        public Dialect forAnyFormat() {
-            return new Dialect(
-                    Optional.empty(),
-                    Optional.empty(),
-                    Optional.empty(),
-                    List.of(),
-                    dayFirst,
-                    skipBadRows,
-                    padShortRows);
-        }
-
-        public Dialect withoutHeader() {
-            return new Dialect(
-                    encoding,
-                    separator,
-                    Optional.of(false),
-                    columns,
-                    dayFirst,
-                    skipBadRows,
-                    padShortRows);
-        }
-    }
 
     /**
      * A table, and perhaps one of its columns.
@@ -400,7 +298,16 @@ public record InputFile(Path path, String name,
             TableChoice choice,
             Dialect dialect,
             Progress progress) {
-        this(path, String.valueOf(path.getFileName()), targets, leftOut, nulls, decimalMark, choice, dialect, ColumnAliases.UNCHANGED,
+        this(
+                path,
+                String.valueOf(path.getFileName()),
+                targets,
+                leftOut,
+                nulls,
+                decimalMark,
+                choice,
+                dialect,
+                ColumnAliases.UNCHANGED,
                 progress);
     }
 
@@ -418,7 +325,10 @@ public record InputFile(Path path, String name,
 
     /** The same file with other decisions. */
     public InputFile with(TableChoice otherChoice, Dialect otherDialect) {
-        return new InputFile(path, name, targets,
+        return new InputFile(
+                path,
+                name,
+                targets,
                 leftOut,
                 nulls,
                 decimalMark,
@@ -453,7 +363,10 @@ public record InputFile(Path path, String name,
 
     /** The same file, whose numbers have this decimal mark. */
     public InputFile withDecimalMark(char mark) {
-        return new InputFile(path, name, targets,
+        return new InputFile(
+                path,
+                name,
+                targets,
                 leftOut,
                 nulls,
                 Optional.of(mark),
@@ -465,7 +378,17 @@ public record InputFile(Path path, String name,
 
     /** The same file under another name, which can have the directories of a part. */
     public InputFile named(String other) {
-        return new InputFile(path, other, targets, leftOut, nulls, decimalMark, choice, dialect, header, progress);
+        return new InputFile(
+                path,
+                other,
+                targets,
+                leftOut,
+                nulls,
+                decimalMark,
+                choice,
+                dialect,
+                header,
+                progress);
     }
 
     /** The name that a type of its rows gets. */
@@ -481,13 +404,15 @@ public record InputFile(Path path, String name,
     /** The first rows, with the columns that are left out. Invalid rows are not among them. */
     public List<Map<String, @Nullable Object>> first(int rows) {
         List<Map<String, @Nullable Object>> first = new ArrayList<>();
-Map<String, @Nullable Object> partitions = partitions();
+        Map<String, @Nullable Object> partitions = partitions();
         try (RowSource source = open(Optional.of(_ -> {}))) {
             var row = source.next();
             long characters = 0;
             while (row.isPresent() && first.size() < rows && characters < SAMPLE_CHARACTERS_MAX) {
                 if (row.get() instanceof Row.NodeRow values) {
-                    first.add(header.<@Nullable Object>apply(withPartitions(values, partitions).values(), _ -> null));
+                    first.add(
+                            header.<@Nullable Object>apply(
+                                    withPartitions(values, partitions).values(), _ -> null));
                     characters += characters(values.values());
                 }
                 characters++;
@@ -569,7 +494,7 @@ Map<String, @Nullable Object> partitions = partitions();
             Optional<LongConsumer> shortRows,
             long charactersFree) {
         boolean replacesNulls = !nulls.isEmpty() && isTyped();
-Map<String, @Nullable Object> partitions = partitions();
+        Map<String, @Nullable Object> partitions = partitions();
         try (RowSource source = open(shortRows)) {
             long rows = 0;
             long characters = 0;
@@ -580,7 +505,7 @@ Map<String, @Nullable Object> partitions = partitions();
             long max = Math.max(charactersFree, EXPANSION_MAX * size());
             for (var part = source.nextPart(); part.isPresent(); part = source.nextPart()) {
                 RowSource.Part whole = withPartitions(part.get(), partitions);
-long length = length(whole);
+                long length = length(whole);
                 if (length > longest) {
                     account.reserve(ROW_COPIES * (length - longest));
                     longest = length;
@@ -624,18 +549,27 @@ long length = length(whole);
     /** The values that the directories give to all rows. A typed file needs numbers as such. */
     private Map<String, @Nullable Object> partitions() {
         var values = new LinkedHashMap<String, @Nullable Object>();
-        Parts.columns(name).forEach((column, text) ->
-                values.put(column, text == null || nulls.contains(text) ? null : isTyped() ? scalar(text) : text));
+        Parts.columns(name)
+                .forEach((column, text) ->
+                        values.put(
+                                column,
+                                text == null || nulls.contains(text)
+                                        ? null
+                                        : isTyped() ? scalar(text) : text));
         return values;
     }
 
     private static Object scalar(String text) {
         Object value = JsonTree.parse(text).map(JsonTree::root).orElse(text);
-        return (value instanceof Number || value instanceof Boolean) && value.toString().equals(text) ? value : text;
+        return (value instanceof Number || value instanceof Boolean)
+                        && value.toString().equals(text)
+                ? value
+                : text;
     }
 
     /** Some writers also leave the column in the file. */
-    private static RowSource.Part withPartitions(RowSource.Part part, Map<String, @Nullable Object> partitions) {
+    private static RowSource.Part withPartitions(
+            RowSource.Part part, Map<String, @Nullable Object> partitions) {
         if (partitions.isEmpty() || !(part instanceof RowBatch batch)) {
             return part instanceof Row.NodeRow row ? withPartitions(row, partitions) : part;
         }
@@ -650,7 +584,8 @@ long length = length(whole);
         return batch.with(values);
     }
 
-    private static Row.NodeRow withPartitions(Row.NodeRow row, Map<String, @Nullable Object> partitions) {
+    private static Row.NodeRow withPartitions(
+            Row.NodeRow row, Map<String, @Nullable Object> partitions) {
         if (partitions.isEmpty()) {
             return row;
         }
@@ -683,7 +618,8 @@ long length = length(whole);
 
     private Row.NodeRow withNulls(Row.NodeRow row) {
         var values = new LinkedHashMap<String, @Nullable Object>(row.values());
-        values.replaceAll((_, cell) -> cell instanceof String text && nulls.contains(text) ? null : cell);
+        values.replaceAll(
+                (_, cell) -> cell instanceof String text && nulls.contains(text) ? null : cell);
         return JsonObjects.node(row.place(), values);
     }
 

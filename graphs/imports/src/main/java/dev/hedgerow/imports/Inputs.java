@@ -2,6 +2,7 @@ package dev.hedgerow.imports;
 
 import dev.hedgerow.files.Parts;
 import dev.hedgerow.files.Row;
+import dev.hedgerow.files.SourceLocation;
 import dev.hedgerow.imports.format.BadRows;
 import dev.hedgerow.imports.format.FileFormat;
 import dev.hedgerow.imports.format.ForeignFormats;
@@ -58,7 +59,9 @@ final class Inputs {
         var totals = new Spool.Totals(files);
         for (InputFile given : files) {
             // Spark writes no header for a partition without rows.
-            if (Parts.isPart(given.name()) && files.size() > 1 && FileFormat.head(given.path()).isEmpty()) {
+            if (Parts.isPart(given.name())
+                    && files.size() > 1
+                    && FileFormat.head(given.path()).isEmpty()) {
                 continue;
             }
             InputFile file = inputs.withHeader(given);
@@ -90,12 +93,28 @@ final class Inputs {
     }
 
     private InputFile withHeader(InputFile file) {
-        InputFile.Dialect dialect = file.dialect();
+        Dialect dialect = file.dialect();
         if (file.isTyped() && dialect.isForCsv()) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "%s is not a CSV file: leave out its separator, header, columns and encoding"
+                    "%s is not a CSV file: leave out its separator, header, columns, encoding, and the lines and totals to skip"
                             .formatted(file.name()));
+        }
+        if (!file.isTyped() && dialect.skipLines().isEmpty() && dialect.header().orElse(true)) {
+            FileFormat.titleLines(file.path(), dialect)
+                    .ifPresent(lines -> {
+                        throw HedgerowException.refused(
+                                Failure.ROWS_INVALID,
+                                "Cannot import " + file.path(),
+                                List.of(
+                                        new Violation(
+                                                new SourceLocation(file.path().toString(), 1)
+                                                        .toString(),
+                                                "the first line must be the header, but the table begins after line "
+                                                        + lines,
+                                                "skip a title or comment with --skip-lines %d, or read the file as it is with --skip-lines 0"
+                                                        .formatted(lines))));
+                    });
         }
         if (file.isTyped() || dialect.header().isPresent()) {
             return file;

@@ -1,5 +1,6 @@
 package dev.hedgerow.imports;
 
+import dev.hedgerow.files.Parts;
 import dev.hedgerow.files.RowSource;
 import dev.hedgerow.imports.RowConversion.ConvertedRows;
 import dev.hedgerow.imports.column.ColumnFormat;
@@ -60,9 +61,15 @@ public final class Proposal {
                 options,
                 folder,
                 (tables, problems) -> {
+                    if (tables.stream().allMatch(table -> table.rows() == 0)) {
+                        throw HedgerowException.of(
+                                Failure.ROWS_INVALID,
+                                "Cannot infer a graph from %s: there are no rows"
+                                        .formatted(names(files)));
+                    }
                     Schema schema =
                             Schemas.parse(
-                                    "proposal",
+                                    SchemaExtension.FILE,
                                     SchemaText.of(
                                             Drafts.of(tables, List.of(), Set.of(), problems),
                                             Set.of()));
@@ -125,10 +132,35 @@ public final class Proposal {
                                                 options.current().orElse(TargetGraph.NONE)));
                         tables.forEach(TableProfile::checkChoice);
                         return mapped(
-                                tables, schema.apply(tables, problems), options, folder, problems);
+                                tables,
+                                inferred(files, () -> schema.apply(tables, problems)),
+                                options,
+                                folder,
+                                problems);
                     });
         } finally {
             DurableFiles.delete(Inputs.spools(folder));
+        }
+    }
+
+    private static String names(List<InputFile> files) {
+        return Parts.tables(files.stream().map(InputFile::name).toList());
+    }
+
+    /** Nobody has seen the text of an inferred schema, so its errors name the files. */
+    private static Schema inferred(List<InputFile> files, Supplier<Schema> schema) {
+        try {
+            return schema.get();
+        } catch (HedgerowException e) {
+            if (e.violations().stream()
+                    .noneMatch(each -> each.place().startsWith(SchemaExtension.FILE + ":"))) {
+                throw e;
+            }
+            throw HedgerowException.refused(
+                    e.failure(),
+                    "Cannot import %s: the columns and options make no valid type. Leave columns out with FILE:_=COLUMN, or change the options"
+                            .formatted(names(files)),
+                    e.violations().stream().map(each -> each.at(names(files))).toList());
         }
     }
 

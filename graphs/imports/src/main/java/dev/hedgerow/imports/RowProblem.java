@@ -64,6 +64,10 @@ public record RowProblem(
         DROPPED_EDGE,
         /** The dates can begin with the day or the month. They stay text. */
         UNCLEAR_DATE,
+        /** Most values look like numbers, but stay text because of the one in the examples. */
+        ODD_NUMBER,
+        /** Most values look like dates, but stay text because of the one in the examples. */
+        ODD_DATE,
         /** The first line looks like the others, and is read as a row. */
         NO_HEADER,
         /** The first line can be a row, but is read as the header. */

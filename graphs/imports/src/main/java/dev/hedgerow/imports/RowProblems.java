@@ -109,6 +109,17 @@ final class RowProblems {
         if (isText && column.hasUnclearDates() && !column.hasStrings()) {
             addColumn(RowProblem.Kind.UNCLEAR_DATE, layout.table(), column, "String", List.of());
         }
+        column.oddValue()
+                .filter(_ -> isText && !isKey)
+                .ifPresent(value ->
+                        addColumn(
+                                column.looksLikeDates()
+                                        ? RowProblem.Kind.ODD_DATE
+                                        : RowProblem.Kind.ODD_NUMBER,
+                                layout.table(),
+                                column,
+                                "String",
+                                List.of(value)));
         column.doubt()
                 .filter(_ -> isText ? !isKey : property.type().isNumber())
                 .ifPresent(doubt -> {

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  * suggested gets wider if newer values need that. Rules that somebody has declared stay.
  */
 final class SchemaExtension {
-    private static final String FILE = "proposal";
+    static final String FILE = "proposal";
 
     private final Schema schema;
 

@@ -2,6 +2,7 @@ package dev.hedgerow.imports;
 
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowBatch;
+import dev.hedgerow.files.RowSource;
 import dev.hedgerow.imports.batch.BatchReader;
 import dev.hedgerow.imports.batch.BatchWriter;
 import dev.hedgerow.imports.column.ImportResources;
@@ -63,16 +64,24 @@ record Spool(InputFile file, Path path, Spool.Totals all) {
     /** Reads a file, without the columns that are left out. */
     static Spool of(InputFile file, Path path, BadRows bad, Totals all, RowProblems problems) {
         long[] rows = {0};
+        var dates = new DateColumns(file);
         try (BatchWriter writer = ConvertedBytes.batches(path, file.name())) {
             long bytes =
                     file.scan(
-                            (part, isBroken) -> {
+                            (raw, isBroken) -> {
                                 ConvertedBytes.check();
+                                RowSource.Part part = dates.apply(raw);
                                 bad.add(part, isBroken);
                                 if (part instanceof RowBatch batch) {
                                     rows[0] += batch.size();
                                     writer.write(
-                                            batch.with(kept(file, batch.values(), name -> BatchWriter.nulls(name, batch.size()))));
+                                            batch.with(
+                                                    kept(
+                                                            file,
+                                                            batch.values(),
+                                                            name ->
+                                                                    BatchWriter.nulls(
+                                                                            name, batch.size()))));
                                 } else if (part instanceof Row.NodeRow row) {
                                     rows[0]++;
                                     writer.write(

@@ -169,6 +169,8 @@ final class TableProfile {
                         .orElseGet(() ->
                                 FileFormat.head(file.path())
                                                 .lines()
+                                                .skip(file.dialect().skipLines().orElse(0))
+                                                .dropWhile(String::isBlank)
                                                 .limit(1)
                                                 .anyMatch(line -> line.contains(";"))
                                         && columns.stream().noneMatch(name -> name.contains(";")));

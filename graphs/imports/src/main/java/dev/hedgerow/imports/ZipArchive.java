@@ -118,7 +118,7 @@ public final class ZipArchive {
                                     .formatted(path));
                 }
                 Parts.rejectLog(path);
-if (name.isEmpty() || isLeftOut(path)) {
+                if (name.isEmpty() || isLeftOut(path)) {
                     copy(zip, OutputStream.nullOutputStream());
                 } else {
                     files.add(write(zip, target(folder, path), files));

@@ -275,7 +275,7 @@ class ColumnBatchesTest {
                         .with(
                                 InputFile.TableChoice.NONE.withReferences(
                                         Map.of("source", byMail, "target", byMail)),
-                                InputFile.Dialect.DEFAULT);
+                                Dialect.DEFAULT);
 
         // the hashes of each column and of each lookup take at least 1 MiB
         Proposal proposal =
@@ -342,7 +342,7 @@ class ColumnBatchesTest {
             throws IOException {
         String path = Files.writeString(folder.resolve(name), text).toString();
         return InputFile.parse(path, List.of(), InputFile.Progress.NONE)
-                .with(choice, InputFile.Dialect.DEFAULT);
+                .with(choice, Dialect.DEFAULT);
     }
 
     @Test

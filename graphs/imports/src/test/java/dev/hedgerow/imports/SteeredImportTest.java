@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowSource;
 import dev.hedgerow.harness.Repository;
-import dev.hedgerow.imports.InputFile.Dialect;
 import dev.hedgerow.kernel.HedgerowException;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -15,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,7 +35,10 @@ class SteeredImportTest {
                     List.of(),
                     Optional.empty(),
                     true,
-                    false);
+                    false,
+                    Optional.empty(),
+                    Optional.empty(),
+                    Map.of());
 
     @TempDir Path folder;
 
@@ -353,7 +356,10 @@ class SteeredImportTest {
                         List.of(),
                         Optional.of(false),
                         false,
-                        false);
+                        false,
+                        Optional.empty(),
+                        Optional.empty(),
+                        Map.of());
 
         assertThat(violations(excel)).singleElement().asString().contains("--encoding");
         assertThat(
@@ -522,7 +528,10 @@ class SteeredImportTest {
                         List.of(),
                         Optional.empty(),
                         false,
-                        false);
+                        false,
+                        Optional.empty(),
+                        Optional.empty(),
+                        Map.of());
 
         assertThat(rows(propose(file.withShared(dialect)))).contains("'name_first':'Lee, Ann'");
         assertThatThrownBy(() -> Dialect.separatorOf("::")).hasMessageContaining("one character");

@@ -57,8 +57,10 @@ final class ZipArchiveTest {
     @Test
     void partsKeepTheirDirectories() throws IOException {
         assertThat(unpack(zip(3, "x=1/part-0.csv", "d/b/part-0.csv")))
-                .containsExactly(folder.resolve("out/a/x=1/part-0.csv"), folder.resolve("out/b/part-0.csv"));
-        assertThatThrownBy(() -> unpack(zip(3, "b/_delta_log/0.json"))).hasMessageContaining("Delta Lake");
+                .containsExactly(
+                        folder.resolve("out/a/x=1/part-0.csv"), folder.resolve("out/b/part-0.csv"));
+        assertThatThrownBy(() -> unpack(zip(3, "b/_delta_log/0.json")))
+                .hasMessageContaining("Delta Lake");
     }
 
     @ParameterizedTest

@@ -1,9 +1,9 @@
 package dev.hedgerow.cli.imports;
 
 import dev.hedgerow.cli.session.UsageErrors;
+import dev.hedgerow.imports.Dialect;
 import dev.hedgerow.imports.GraphFormat;
 import dev.hedgerow.imports.InputFile;
-import dev.hedgerow.imports.InputFile.Dialect;
 import dev.hedgerow.imports.InputFile.TableChoice;
 import dev.hedgerow.imports.InputFile.TableColumn;
 import java.nio.file.Path;
@@ -58,6 +58,15 @@ final class FileOptions {
     @Option(names = "--date-order", paramLabel = "dmy|mdy")
     @Nullable DateOrder dateOrder;
 
+    @Option(names = "--date-format", paramLabel = "FILE.COLUMN,…=PATTERN")
+    List<String> dateFormats = new ArrayList<>();
+
+    @Option(names = "--skip-lines", paramLabel = "N")
+    @Nullable Integer skipLines;
+
+    @Option(names = "--skip-totals", negatable = true)
+    @Nullable Boolean skipTotals;
+
     @Option(names = "--skip-bad-rows")
     boolean skipBadRows;
 
@@ -83,7 +92,8 @@ final class FileOptions {
 
     boolean isGivenBesidesSeparator() {
         return isOnlyForCsv()
-                || !Stream.of(references, nodes, keys, edges, strings).allMatch(Collection::isEmpty)
+                || !Stream.of(references, nodes, keys, edges, strings, dateFormats)
+                        .allMatch(Collection::isEmpty)
                 || dateOrder != null
                 || skipBadRows
                 || padShortRows
@@ -104,7 +114,11 @@ final class FileOptions {
     }
 
     private boolean isOnlyForCsv() {
-        return header != null || encoding != null || !columns.isEmpty();
+        return header != null
+                || encoding != null
+                || skipLines != null
+                || skipTotals != null
+                || !columns.isEmpty();
     }
 
     /** The files with these options. */
@@ -115,7 +129,7 @@ final class FileOptions {
                         .toList();
         if (isForCsv() && applied.stream().allMatch(InputFile::isTyped)) {
             throw UsageErrors.of(
-                    "--separator, --header, --columns and --encoding apply only to CSV files, but none was given");
+                    "--separator, --header, --columns, --skip-lines, --skip-totals and --encoding apply only to CSV files, but none was given");
         }
         return applied;
     }
@@ -129,7 +143,10 @@ final class FileOptions {
                         List.of(),
                         Optional.ofNullable(dateOrder).map(DateOrder.DMY::equals),
                         skipBadRows,
-                        padShortRows);
+                        padShortRows,
+                        Optional.ofNullable(skipLines),
+                        Optional.ofNullable(skipTotals),
+                        Map.of());
         InputFile read = file.withShared(shared);
         boolean isCsv = !read.isTyped();
         List<String> names = List.of();
@@ -144,15 +161,10 @@ final class FileOptions {
                 names = List.of(option.substring(equals + 1).split(",", -1));
             }
         }
-        Dialect own = read.dialect();
-        return new Dialect(
-                own.encoding(),
-                own.separator(),
-                own.header(),
-                names,
-                own.dayFirst(),
-                own.skipBadRows(),
-                own.padShortRows());
+        return read.dialect()
+                .with(
+                        names,
+                        byColumn(dateFormats, "PATTERN, such as shops.opened=d/M/yy", read, files));
     }
 
     private TableChoice choice(InputFile file, List<InputFile> files) {
@@ -211,23 +223,35 @@ final class FileOptions {
 
     private Map<String, TableColumn> references(InputFile file, List<InputFile> files) {
         var chosen = new HashMap<>(file.choice().references());
-        for (String option : references) {
+        byColumn(references, "TARGET, such as payments.order_id=orders", file, files)
+                .forEach((column, target) -> {
+                    if (chosen.put(column, TableColumn.parse(target)) != null) {
+                        throw twice(column);
+                    }
+                });
+        return chosen;
+    }
+
+    /** The values that options of the form {@code FILE.COLUMN,…=VALUE} give to a file's columns. */
+    private static Map<String, String> byColumn(
+            List<String> options, String value, InputFile file, List<InputFile> files) {
+        var values = new LinkedHashMap<String, String>();
+        for (String option : options) {
             String[] sides = option.split("=", 2);
             TableColumn source = TableColumn.parse(sides[0]);
             if (sides.length < 2 || source.column().isEmpty()) {
                 throw UsageErrors.of(
-                        "Invalid reference '%s': expected FILE.COLUMN=TARGET, such as payments.order_id=orders"
-                                .formatted(option));
+                        "Invalid option '%s': expected FILE.COLUMN=%s".formatted(option, value));
             }
             if (means(source, file, files)) {
                 for (String column : split(source.column().get(), file)) {
-                    if (chosen.put(column, TableColumn.parse(sides[1])) != null) {
+                    if (values.put(column, sides[1]) != null) {
                         throw twice(column);
                     }
                 }
             }
         }
-        return chosen;
+        return values;
     }
 
     /** Whether a name is that of the file's table. */

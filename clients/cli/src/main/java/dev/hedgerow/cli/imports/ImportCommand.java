@@ -1,8 +1,5 @@
 package dev.hedgerow.cli.imports;
 
-import dev.hedgerow.cli.terminal.TextFormat;
-import java.nio.file.FileVisitOption;
-import dev.hedgerow.files.Parts;
 import dev.hedgerow.api.Import;
 import dev.hedgerow.cli.session.GraphAddress;
 import dev.hedgerow.cli.session.InputFiles;
@@ -10,8 +7,10 @@ import dev.hedgerow.cli.session.ScopeOptions;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.session.UsageErrors;
 import dev.hedgerow.cli.terminal.ProgressBar;
+import dev.hedgerow.cli.terminal.TextFormat;
 import dev.hedgerow.client.ClientException;
 import dev.hedgerow.connectors.Connectors;
+import dev.hedgerow.files.Parts;
 import dev.hedgerow.imports.GraphFormat;
 import dev.hedgerow.imports.InputFile;
 import dev.hedgerow.imports.ZipArchive;
@@ -19,6 +18,7 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.Platform;
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -176,11 +176,17 @@ public final class ImportCommand {
                 }
             }
         }
-        leftOut.removeIf(file -> !file.matches("(?is).*\\.(csv|tsv|jsonl|ndjson|json|parquet|pq)(\\.gz|\\.zst)?"));
+        leftOut.removeIf(file ->
+                !file.matches("(?is).*\\.(csv|tsv|jsonl|ndjson|json|parquet|pq)(\\.gz|\\.zst)?"));
         if (!leftOut.isEmpty()) {
-            session.warn(Optional.of(List.of(
-                    "Left out %s, such as %s: to import one, name it"
-                            .formatted(TextFormat.plural(leftOut.size(), "hidden file"), leftOut.getFirst()))));
+            session.warn(
+                    Optional.of(
+                            List.of(
+                                    "Left out %s, such as %s: to import one, name it"
+                                            .formatted(
+                                                    TextFormat.plural(
+                                                            leftOut.size(), "hidden file"),
+                                                    leftOut.getFirst()))));
         }
         if (files.isEmpty() && !arguments.isEmpty()) {
             throw UsageErrors.of("No files to import in %s".formatted(arguments.getFirst()));
@@ -212,7 +218,14 @@ public final class ImportCommand {
                 file -> InputFile.parse(file, nulls, InputFile.Progress.NONE);
         var inputs = new ArrayList<>(files.stream().map(parser).toList());
         typed.forEach(each -> each.addTo(inputs, parser.apply(each.file())));
-        return inputs.stream().map(file -> file.named(Parts.name(Platform.withSlashes(file.path().toAbsolutePath().normalize())))).map(file -> mark == null
+        return inputs.stream()
+                .map(file ->
+                        file.named(
+                                Parts.name(
+                                        Platform.withSlashes(
+                                                file.path().toAbsolutePath().normalize()))))
+                .map(file ->
+                        mark == null
                                 ? file
                                 : file.withDecimalMark(mark == DecimalMark.COMMA ? ',' : '.'))
                 .toList();

@@ -1,6 +1,5 @@
 package dev.hedgerow.cli.imports;
 
-import dev.hedgerow.files.Parts;
 import dev.hedgerow.api.Import;
 import dev.hedgerow.api.Operation;
 import dev.hedgerow.cli.session.Conflicts;
@@ -14,6 +13,7 @@ import dev.hedgerow.client.ClientException;
 import dev.hedgerow.client.GraphClient;
 import dev.hedgerow.client.GraphImport;
 import dev.hedgerow.client.Load;
+import dev.hedgerow.files.Parts;
 import dev.hedgerow.imports.InputFile;
 import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.kernel.Platform;

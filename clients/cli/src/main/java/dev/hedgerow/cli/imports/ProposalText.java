@@ -270,6 +270,7 @@ final class ProposalText {
                     case UNCLEAR_DATE ->
                             column
                                     + " has dates that can begin with the day or the month; it stays a string without --date-order";
+                    case ODD_NUMBER, ODD_DATE -> odd(problem);
                     case NO_HEADER, UNCLEAR_HEADER, BAD_ROW, SEVERAL_LABELS, UNDIRECTED, MARKUP ->
                             ofReader(problem.kind(), rows, examples);
                     case UNCLEAR_NUMBER -> unclear(column, type, examples);
@@ -299,6 +300,22 @@ final class ProposalText {
                             "Internal error, please report it: no description for the import problem "
                                     + kind);
         };
+    }
+
+    private static String odd(RowProblem problem) {
+        String value = problem.examples().getFirst();
+        boolean isDate = problem.kind() == RowProblem.Kind.ODD_DATE;
+        String column = problem.table().split(", ", 2)[0] + "." + problem.column();
+        return "%s looks like %s, but stays a string because of '%s'; %s, or read that value as null with %s"
+                .formatted(
+                        problem.column(),
+                        isDate ? "dates" : "numbers",
+                        value,
+                        isDate
+                                ? "give a pattern such as d/M/yy with --date-format "
+                                        + ShellWords.quoted(column + "=PATTERN")
+                                : "write plain numbers",
+                        ShellWords.quoted("--null=" + value));
     }
 
     private static String unclear(String column, String type, String examples) {

@@ -1,11 +1,12 @@
 package dev.hedgerow.cli.imports;
 
-import dev.hedgerow.files.Parts;
 import dev.hedgerow.api.Import;
 import dev.hedgerow.api.Import.ColumnChoice;
 import dev.hedgerow.api.Import.FileChoice;
 import dev.hedgerow.cli.session.UsageErrors;
 import dev.hedgerow.client.GraphImport;
+import dev.hedgerow.files.Parts;
+import dev.hedgerow.imports.Dialect;
 import dev.hedgerow.imports.InputFile;
 import dev.hedgerow.imports.InputFile.TableColumn;
 import dev.hedgerow.imports.RowProblem;
@@ -39,11 +40,12 @@ final class TableUpload implements AutoCloseable {
         // files of different directories can have one name, so each gets a number
         for (InputFile file : context.files()) {
             String given = Platform.withSlashes(file.path());
-files.add(
+            files.add(
                     new GraphImport.Upload(
                             file.path(),
                             Integer.toString(files.size()),
-                            Optional.of(Parts.name(given).equals(file.name()) ? given : file.name())));
+                            Optional.of(
+                                    Parts.name(given).equals(file.name()) ? given : file.name())));
         }
         upload = context.begin(files);
     }
@@ -90,7 +92,7 @@ files.add(
                                                 .map(TableColumn::text),
                                         Optional.of(true)
                                                 .filter(_ -> file.leftOut().contains(column)))));
-        InputFile.Dialect dialect = file.dialect();
+        Dialect dialect = file.dialect();
         return new FileChoice(
                 file.choice().type(),
                 Optional.of(true).filter(_ -> file.choice().isNode()),
@@ -103,7 +105,10 @@ files.add(
                 dialect.dayFirst().map(isDayFirst -> isDayFirst ? "dmy" : "mdy"),
                 Optional.of(true).filter(_ -> dialect.skipBadRows()),
                 Optional.of(dialect.columns()).filter(all -> !all.isEmpty()),
-                Optional.of(true).filter(_ -> dialect.padShortRows()));
+                Optional.of(true).filter(_ -> dialect.padShortRows()),
+                dialect.skipLines(),
+                dialect.skipTotals(),
+                Optional.of(dialect.dateFormats()).filter(all -> !all.isEmpty()));
     }
 
     /**

@@ -66,6 +66,15 @@ final class CsvErrors {
                                 : "put a field that contains a comma or a line break in quotes"));
     }
 
+    static Row.BadRow totals(SourceLocation sourceLocation) {
+        return new Row.BadRow(
+                sourceLocation,
+                new Violation(
+                        sourceLocation.toString(),
+                        "the last row looks like a row of totals",
+                        "skip it with --skip-totals, or keep it with --no-skip-totals"));
+    }
+
     static Row.BadRow notUtf8(SourceLocation sourceLocation, String column) {
         return new Row.BadRow(
                 sourceLocation,

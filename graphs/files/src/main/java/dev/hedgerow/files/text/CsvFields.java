@@ -20,8 +20,11 @@ public final class CsvFields implements Iterator<List<@Nullable String>> {
 
     public CsvFields(InputStream bytes, char separator) {
         this.iterator =
-                CsvSource.iterator(
-                        CsvSource.decoded(bytes, StandardCharsets.UTF_8), separator, records);
+                CsvSource.reader(
+                                CsvSource.decoded(bytes, StandardCharsets.UTF_8),
+                                separator,
+                                records)
+                        .iterator();
     }
 
     @Override

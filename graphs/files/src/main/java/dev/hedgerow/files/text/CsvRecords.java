@@ -11,6 +11,8 @@ import dev.hedgerow.files.RawVector;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The fields of the record that was read last, in UTF-8 and without their quotes. */
 final class CsvRecords extends CsvCallbackHandler<CsvRecords> {
@@ -22,6 +24,17 @@ final class CsvRecords extends CsvCallbackHandler<CsvRecords> {
 
     static final String TOO_MANY_FIELDS = "too many fields";
 
+    private static final Pattern TOTAL =
+            Pattern.compile("(?i)((grand |sub-?)?totals?|sum|summe|gesamt)\\s*:?\\s*");
+
+    /** The first three letters of these, as {@link #initials} packs them. */
+    private static final int[] TOTAL_INITIALS =
+            Stream.of("tot", "gra", "sub", "sum", "ges")
+                    .mapToInt(word -> initials(word.getBytes(UTF_8)))
+                    .toArray();
+
+    private static final Pattern WORD = Pattern.compile("\\p{L}{4}");
+
     private final int[] offsets = new int[Csv.MAX_COLUMNS + 1];
     private final boolean[] quoted = new boolean[Csv.MAX_COLUMNS];
     private byte[] bytes = new byte[1024];
@@ -29,6 +42,7 @@ final class CsvRecords extends CsvCallbackHandler<CsvRecords> {
     private int broken;
     private long characters;
     private long line = 1;
+    private boolean stripsFields;
     private RecordType recordType = RecordType.DATA;
 
     /** The first line of the record. */
@@ -70,6 +84,45 @@ final class CsvRecords extends CsvCallbackHandler<CsvRecords> {
             texts.add(text(field));
         }
         return texts;
+    }
+
+    /** Makes the spaces around fields without quotes padding. */
+    void stripFields() {
+        stripsFields = true;
+    }
+
+    boolean stripsFields() {
+        return stripsFields;
+    }
+
+    /** Whether the record has no characters, or only spaces outside of quotes. */
+    boolean isBlank() {
+        for (int field = 0; field < size; field++) {
+            for (int at = offsets[field]; at < offsets[field + 1]; at++) {
+                if (quoted[field] || (bytes[at] != ' ' && bytes[at] != '\t')) {
+                    return false;
+                }
+            }
+        }
+        return true;
+    }
+
+    /** Whether the first value is a word such as Total, and the others are amounts. */
+    boolean hasTotals() {
+        int initials = bytes() < 3 ? 0 : initials(bytes);
+        for (int each : TOTAL_INITIALS) {
+            if (each == initials) {
+                List<String> values = texts().stream().filter(text -> !text.isEmpty()).toList();
+                return values.size() > 1
+                        && TOTAL.matcher(values.getFirst()).matches()
+                        && values.stream().skip(1).noneMatch(WORD.asPredicate());
+            }
+        }
+        return false;
+    }
+
+    private static int initials(byte[] text) {
+        return (text[0] << 16 | text[1] << 8 | text[2]) | 0x202020;
     }
 
     /** Appends empty fields up to this number. */
@@ -116,6 +169,18 @@ final class CsvRecords extends CsvCallbackHandler<CsvRecords> {
 
     @Override
     protected void addField(char[] buffer, int offset, int length, boolean isQuoted) {
+        int from = offset;
+        int to = offset + length;
+        while (stripsFields && !isQuoted && from < to && buffer[from] == ' ') {
+            from++;
+        }
+        while (stripsFields && !isQuoted && from < to && buffer[to - 1] == ' ') {
+            to--;
+        }
+        add(buffer, from, to - from, isQuoted);
+    }
+
+    private void add(char[] buffer, int offset, int length, boolean isQuoted) {
         characters += length + 1L;
         if (characters > Csv.MAX_RECORD_CHARACTERS) {
             throw new CsvParseException(TOO_LONG);

@@ -1,6 +1,5 @@
 package dev.hedgerow.files.text;
 
-import de.siegmar.fastcsv.reader.CloseableIterator;
 import de.siegmar.fastcsv.reader.CsvParseException;
 import de.siegmar.fastcsv.reader.CsvReader;
 import de.siegmar.fastcsv.reader.FieldMismatchStrategy;
@@ -15,14 +14,17 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
+import java.nio.CharBuffer;
 import java.nio.charset.Charset;
 import java.nio.charset.CodingErrorAction;
-import java.nio.charset.StandardCharsets;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.LongConsumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -31,13 +33,22 @@ public final class CsvSource extends BatchSource {
     /** The number of characters of the header that are searched for the separator. */
     private static final int HEADER_MAX = 1 << 16;
 
+    private static final Pattern SEPARATOR_LINE =
+            Pattern.compile("(?i)\"?sep=([^\"\\r\\n])\"?[,;]*\\R");
+
     private final CsvLayout mapping;
     private final Input input;
     private final CsvRecords records = new CsvRecords();
-    private final CloseableIterator<CsvRecords> iterator;
+    private final CsvReader<CsvRecords> reader;
+    private final Iterator<CsvRecords> iterator;
     private @Nullable CsvPlan plan;
-    private final Optional<List<String>> columns;
-    private final Optional<LongConsumer> shortRows;
+    private final Csv.Options options;
+
+    /** The lines above the table that are still to be skipped. */
+    private int above;
+
+    /** The line of the last record if that has totals, or else 0. */
+    private long totals;
 
     /** A bad row, which follows the batch that it has ended. */
     private Row.@Nullable BadRow pending;
@@ -45,29 +56,65 @@ public final class CsvSource extends BatchSource {
     private boolean ended;
     private boolean isBroken;
 
-    public CsvSource(CsvLayout mapping, Input input) {
-        this(
-                mapping,
-                input,
-                StandardCharsets.UTF_8,
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty());
-    }
-
-    public CsvSource(
-            CsvLayout mapping,
-            Input input,
-            Charset encoding,
-            Optional<Character> separator,
-            Optional<List<String>> columns,
-            Optional<LongConsumer> shortRows) {
-        this.columns = columns;
-        this.shortRows = shortRows;
+    public CsvSource(CsvLayout mapping, Input input, Csv.Options options) {
+        this.options = options;
         this.mapping = mapping;
         this.input = input;
-        BufferedReader text = decoded(input, encoding);
-        this.iterator = iterator(text, separator.orElseGet(() -> separator(text)), records);
+        BufferedReader text = decoded(input, options.encoding());
+        String head = head(text);
+        Matcher declared = SEPARATOR_LINE.matcher(head);
+        boolean isDeclared = declared.lookingAt();
+        above = Math.max(options.skipLines(), isDeclared ? 1 : 0);
+        String table =
+                head.lines()
+                        .skip(above)
+                        .dropWhile(String::isBlank)
+                        .collect(Collectors.joining("\n"));
+        char separator =
+                options.separator()
+                        .orElseGet(
+                                () -> isDeclared ? declared.group(1).charAt(0) : separator(table));
+        if (options.shortRows().isPresent() && isPadded(table, separator)) {
+            records.stripFields();
+        }
+        reader = reader(text, separator, records);
+        iterator = reader.iterator();
+        if (head.startsWith("PK\3\4")) {
+            end(
+                    1,
+                    new Violation(
+                            name(),
+                            "the file is a spreadsheet or a ZIP archive",
+                            "save each sheet as CSV, or unpack it"));
+        }
+    }
+
+    /** The first characters, which are read again. */
+    private String head(BufferedReader text) {
+        var head = CharBuffer.allocate(HEADER_MAX - 1);
+        try {
+            text.mark(HEADER_MAX);
+            int read = 0;
+            while (read >= 0 && head.hasRemaining()) {
+                read = text.read(head);
+            }
+            text.reset();
+        } catch (IOException e) {
+            throw Input.failed(name(), e);
+        }
+        return head.flip().toString();
+    }
+
+    /** Whether a space follows each separator of the first line. */
+    private static boolean isPadded(String table, char separator) {
+        List<String> fields =
+                List.of(
+                        table.lines()
+                                .findFirst()
+                                .orElse("")
+                                .split(Pattern.quote(String.valueOf(separator)), -1));
+        return fields.size() > 1
+                && fields.stream().skip(1).allMatch(field -> field.startsWith(" "));
     }
 
     static BufferedReader decoded(InputStream bytes, Charset encoding) {
@@ -80,8 +127,7 @@ public final class CsvSource extends BatchSource {
                 new InputStreamReader(new BomSkippingStream(bytes), decoder), HEADER_MAX);
     }
 
-    static CloseableIterator<CsvRecords> iterator(
-            BufferedReader text, char separator, CsvRecords records) {
+    static CsvReader<CsvRecords> reader(BufferedReader text, char separator, CsvRecords records) {
         return CsvReader.builder()
                 .allowUnclosedQuote(false)
                 .extraFieldStrategy(FieldMismatchStrategy.IGNORE)
@@ -89,8 +135,8 @@ public final class CsvSource extends BatchSource {
                 .skipEmptyLines(true)
                 .maxBufferSize(Csv.MAX_RECORD_CHARACTERS)
                 .fieldSeparator(separator)
-                .build(records, text)
-                .iterator();
+                .trimWhitespacesAroundQuotes(records.stripsFields())
+                .build(records, text);
     }
 
     /**
@@ -98,34 +144,27 @@ public final class CsvSource extends BatchSource {
      * A comma in a number after one of these is a decimal mark, and one after a tab in a {@code
      * .tsv} file is text.
      */
-    private char separator(BufferedReader text) {
+    private char separator(String table) {
         boolean prefersTab = name().matches("(?i).*\\.tsv(\\.gz)?");
-        try {
-            text.mark(HEADER_MAX);
-            boolean quoted = false;
-            char found = ',';
-            boolean isNumber = false;
-            for (int i = 0; i < HEADER_MAX - 1; i++) {
-                int c = text.read();
-                quoted ^= c == '"';
-                if (c == ',' && (isNumber || (prefersTab && found == '\t'))) {
-                    isNumber = false;
-                    continue;
-                }
-                if (c < 0 || (!quoted && (c == ',' || c == '\n' || c == '\r'))) {
-                    found = c == ',' ? ',' : found;
-                    break;
-                }
-                if (!quoted && found == ',' && (c == ';' || c == '\t' || c == '|')) {
-                    found = (char) c;
-                }
-                isNumber = !quoted && (c == found || (isNumber && "-.0123456789".indexOf(c) >= 0));
+        boolean quoted = false;
+        char found = ',';
+        boolean isNumber = false;
+        for (int i = 0; i < table.length(); i++) {
+            char c = table.charAt(i);
+            quoted ^= c == '"';
+            if (c == ',' && (isNumber || (prefersTab && found == '\t'))) {
+                isNumber = false;
+                continue;
             }
-            text.reset();
-            return found;
-        } catch (IOException e) {
-            throw Input.failed(name(), e);
+            if (!quoted && (c == ',' || c == '\n')) {
+                return c == ',' ? ',' : found;
+            }
+            if (!quoted && found == ',' && (c == ';' || c == '\t' || c == '|')) {
+                found = c;
+            }
+            isNumber = !quoted && (c == found || (isNumber && "-.0123456789".indexOf(c) >= 0));
         }
+        return found;
     }
 
     @Override
@@ -155,7 +194,7 @@ public final class CsvSource extends BatchSource {
     }
 
     private void read() {
-        if (!iterator.hasNext()) {
+        if (!skipAbove() || !iterator.hasNext()) {
             ended = true;
             if (plan == null) {
                 end(
@@ -163,22 +202,45 @@ public final class CsvSource extends BatchSource {
                         new Violation(
                                 new SourceLocation(name(), 1).toString(),
                                 "the file has no header line"));
+            } else if (totals > 0) {
+                end(CsvErrors.totals(new SourceLocation(name(), totals)));
             }
             return;
         }
         CsvRecords record = iterator.next();
-        if (shortRows.isPresent() && record.bytes() == 0) {
+        boolean isSheet = options.shortRows().isPresent();
+        // In a table of one column, a line of spaces can be a value.
+        if ((isSheet || (record.size() == 1 && (plan == null || plan.width() > 1)))
+                && record.isBlank()) {
             return;
         }
         if (plan == null) {
             readHeader(record);
             return;
         }
-        if (shortRows.isPresent() && plan.isShort(record)) {
-            shortRows.get().accept(record.line());
+        boolean hasTotals = options.skipTotals().orElse(true) && record.hasTotals();
+        if (hasTotals && options.skipTotals().isPresent()) {
+            return;
+        }
+        totals = hasTotals ? record.line() : 0;
+        if (isSheet && plan.isShort(record)) {
+            options.shortRows().orElseThrow().accept(record.line());
             record.pad(plan.width());
         }
         pending = plan.add(record);
+    }
+
+    /** Returns whether the file has that many lines. */
+    private boolean skipAbove() {
+        try {
+            if (above > 0) {
+                reader.skipLines(above);
+                above = 0;
+            }
+            return true;
+        } catch (CsvParseException _) {
+            return false;
+        }
     }
 
     private void end(long line, Violation violation) {
@@ -205,6 +267,7 @@ public final class CsvSource extends BatchSource {
 
     private void readHeader(CsvRecords first) {
         var place = new SourceLocation(name(), first.line());
+        Optional<List<String>> columns = options.columns();
         if (columns.isEmpty() && first.broken() >= 0) {
             String problem = "the name of column " + (first.broken() + 1) + " is not UTF-8";
             var violation = new Violation(place.toString(), problem, CsvErrors.UTF_8);
@@ -238,7 +301,7 @@ public final class CsvSource extends BatchSource {
     public void close() {
         ended = true;
         try {
-            iterator.close();
+            reader.close();
         } catch (IOException e) {
             throw Input.failed(name(), e);
         }

@@ -105,11 +105,10 @@ public final class JsonTreeParser {
                 : text.refused(text.column(), problem);
     }
 
-    /** The message of the parser without the description of its input. */
+    /** The message of the parser without the description of its input and its settings. */
     static String sentence(JacksonException e) {
-        String text = String.valueOf(e.getOriginalMessage());
-        int source = text.indexOf(" (start marker");
-        return source < 0 ? text : text.substring(0, source);
+        return String.valueOf(e.getOriginalMessage())
+                .replaceFirst("(?s)( \\(start marker|: enable `).*", "");
     }
 
     private Outcome root() {

@@ -28,6 +28,11 @@ final class Amounts {
     private static final Pattern POINT = number(",", "\\.");
     private static final Pattern COMMA = number("\\.", ",");
 
+    /** With a decimal comma and more places than an amount has, or with an exponent. */
+    private static final Pattern MEASUREMENT =
+            Pattern.compile(
+                    "-?(0|[1-9][0-9]{0,13})(,[0-9]{5,24}|(,[0-9]{1,24})?[eE][+-]?[0-9]{1,2})");
+
     private Amounts() {}
 
     private static Pattern number(String group, String mark) {
@@ -47,7 +52,11 @@ final class Amounts {
         String number = number(text);
         return COMMA.matcher(number).matches()
                 ? new BigDecimal(number.replace(".", "").replace(',', '.'))
-                : null;
+                : measurement(number.isEmpty() ? text : number);
+    }
+
+    private static @Nullable BigDecimal measurement(String text) {
+        return MEASUREMENT.matcher(text).matches() ? new BigDecimal(text.replace(',', '.')) : null;
     }
 
     /**

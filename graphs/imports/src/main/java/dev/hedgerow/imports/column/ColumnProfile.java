@@ -91,12 +91,14 @@ public final class ColumnProfile {
     private static final int PROFILE_BYTES = 1_024 + Spellings.COUNT / 4;
 
     private final String name;
+    private final boolean isNamedAsText;
     private final Set<ValueFormat> formats = EnumSet.allOf(ValueFormat.class);
     private final Map<String, Long> nullWords = new TreeMap<>();
     private final Set<Object> truths = new HashSet<>();
     private final Map<ValueFormat, Integer> scales = new EnumMap<>(ValueFormat.class);
     private final AmountProfile amounts = new AmountProfile();
     private final ShapeProfile shapes = new ShapeProfile();
+    private final Resemblance resemblance = new Resemblance();
 
     /** Two bits for each of the {@link Spellings}: whether a file without and with types had it. */
     private final BitSet spellings = new BitSet();
@@ -112,6 +114,11 @@ public final class ColumnProfile {
     private final Set<String> declaredTypes = new TreeSet<>();
     private boolean hasStrings;
     private boolean hasTypedCells;
+    private boolean hasNested;
+
+    /** Whether a double would round one of the numbers with a decimal comma. */
+    private boolean exceedsDoubles;
+
     private boolean mustBeText;
     private boolean hasFewValues;
     private boolean expectsComma;
@@ -126,7 +133,8 @@ public final class ColumnProfile {
         // each line of JSONL can bring new columns
         ImportResources.account().reserve(PROFILE_BYTES + 2L * name.length());
         this.name = name;
-        if (WordNames.words(name).stream().anyMatch(TEXT_NAMES::contains)) {
+        isNamedAsText = WordNames.words(name).stream().anyMatch(TEXT_NAMES::contains);
+        if (isNamedAsText) {
             formats.retainAll(EnumSet.of(ValueFormat.JSON, ValueFormat.TEXT));
         }
     }
@@ -159,6 +167,7 @@ public final class ColumnProfile {
      */
     public void add(RawVector cells, boolean isTyped) {
         hasTypedCells |= isTyped;
+        resemblance.sample(cells, isTyped);
         for (int row = 0; row < cells.size(); row++) {
             if (cells.isNull(row)) {
                 continue;
@@ -205,7 +214,11 @@ public final class ColumnProfile {
             nullWords.merge(text, 1L, Long::sum);
         } else {
             values++;
+            hasNested |= raw instanceof List || raw instanceof Map;
             keepFormats(value);
+            if (formats.size() == 1 || !truths.isEmpty()) {
+                resemblance.addOdd(value);
+            }
             shapes.add(raw);
         }
         if (raw instanceof String text && !value.equals(text) && !text.isBlank()) {
@@ -222,6 +235,9 @@ public final class ColumnProfile {
         if (cell instanceof String) {
             hasStrings = true;
             mustBeText |= isNullWord(cell);
+            if (isNullWord(cell) || resemblance.hasNumbers()) {
+                resemblance.addOdd(cell);
+            }
         }
         add(cell);
     }
@@ -264,6 +280,10 @@ public final class ColumnProfile {
                 if (parsed instanceof BigDecimal number) {
                     scales.merge(format, number.scale(), Math::max);
                     wholeDigits = Math.max(wholeDigits, number.precision() - number.scale());
+                    exceedsDoubles |=
+                            format == ValueFormat.AMOUNT_COMMA
+                                    && number.precision() > ValueFormat.DOUBLE_DIGITS
+                                    && ValueFormat.REAL.parse(number) == null;
                 }
             }
             default -> {}
@@ -313,7 +333,9 @@ public final class ColumnProfile {
      */
     public Optional<ValueFormat> format() {
         Optional<ValueFormat> apparent = apparentFormat();
-        return hasStrings && (mustBeText || apparent.filter(MOMENTS::contains).isEmpty())
+        return hasStrings
+                        && !hasNested
+                        && (mustBeText || apparent.filter(MOMENTS::contains).isEmpty())
                 ? Optional.of(ValueFormat.TEXT)
                 : apparent;
     }
@@ -325,12 +347,27 @@ public final class ColumnProfile {
                     ? Optional.of(ValueFormat.TEXT)
                     : Optional.empty();
         }
+        if (hasNested) {
+            return Optional.of(
+                    formats.contains(ValueFormat.TEXT_LIST) && !hasStrings
+                            ? ValueFormat.TEXT_LIST
+                            : ValueFormat.JSON);
+        }
         Set<ValueFormat> possible = EnumSet.of(ValueFormat.TEXT);
         possible.addAll(formats);
         int scale = scales.getOrDefault(ValueFormat.EXACT, 0);
         if (scale <= 0 || wholeDigits + scale > ValueFormat.EXACT_DIGITS) {
             // long whole numbers are identifiers
             possible.remove(ValueFormat.EXACT);
+        }
+        if ((amounts.withComma().isEmpty()
+                        && formats.contains(ValueFormat.REAL)
+                        && !formats.contains(ValueFormat.AMOUNT_POINT))
+                || (exceedsDoubles
+                        && wholeDigits + scales.getOrDefault(ValueFormat.AMOUNT_COMMA, 0)
+                                > ValueFormat.EXACT_DIGITS)) {
+            // 1e-9 shows no comma, and no type has that many digits
+            possible.remove(ValueFormat.AMOUNT_COMMA);
         }
         if (truths.size() < 2) {
             // a column with Y alone can be anything
@@ -452,6 +489,28 @@ public final class ColumnProfile {
                 : Optional.empty();
     }
 
+    /** Whether the column is text although most of its first values look like dates. */
+    public boolean looksLikeDates() {
+        return isText() && resemblance.hasDates();
+    }
+
+    /**
+     * The first value that has made the column text, if most look like numbers or dates, and
+     * neither its name, nor an option, nor a doubt explains that. Digits alone are a code.
+     */
+    public Optional<String> oddValue() {
+        boolean isExplained =
+                isNamedAsText
+                        || chosenType.isPresent()
+                        || earlier.isPresent()
+                        || !declaredTypes.isEmpty()
+                        || doubt().isPresent()
+                        || hasUnclearDates();
+        return resemblance
+                .odd()
+                .filter(text -> isText() && !isExplained && !text.matches("[0-9]+"));
+    }
+
     /** Values that show the doubt. */
     public List<String> doubtful() {
         return doubt().filter(NumberDoubt.CURRENCY::equals).isPresent()
@@ -538,6 +597,14 @@ public final class ColumnProfile {
         return switch (format) {
             case DECIMAL, AMOUNT_POINT, AMOUNT_COMMA -> {
                 int scale = scales.getOrDefault(format, 0);
+                if (scale > ValueFormat.SCALE_MAX
+                        || scale < 0
+                        || wholeDigits > ValueFormat.WHOLE_DIGITS_MAX) {
+                    yield exceedsDoubles || amounts.isMoney()
+                            ? "Decimal(%d,%d)"
+                                    .formatted(ValueFormat.EXACT_DIGITS, Math.max(0, scale))
+                            : "F64";
+                }
                 if (scale == 0 && amounts.currency().isEmpty()) {
                     yield "I64";
                 }

@@ -24,7 +24,8 @@ final class Moments {
     private static final Pattern SLASHES = Pattern.compile("([0-9]{1,2})/([0-9]{1,2})/([0-9]{4})");
     private static final Pattern OFFSET = Pattern.compile("([+-][0-9]{2})([0-9]{2})$");
     private static final Pattern SPREADSHEET =
-            Pattern.compile("([0-9./]{8,10}) ([0-9]{1,2})(:[0-9]{2}(?::[0-9]{2})?)(?: ?([AP])M)?");
+            Pattern.compile(
+                    "(?i)([-0-9./]{8,10})\\h+([0-9]{1,2})(:[0-9]{2}(?::[0-9]{2})?)(?:\\h?([AP])M)?");
     private static final int TIME_LENGTH = "2026-01-31 12:00".length();
     private static final int TIME_BYTES_MAX = "2026-01-31T12:00:00.000000+02:00".length();
     private static final long FIRST_DAY = LocalDate.of(1, 1, 1).toEpochDay();
@@ -65,11 +66,19 @@ final class Moments {
                 case DOTS_TIME -> withTime(ValueFormat.DATE_DOTS, text);
                 case DAY_FIRST_TIME -> withTime(ValueFormat.DAY_FIRST, text);
                 case MONTH_FIRST_TIME -> withTime(ValueFormat.MONTH_FIRST, text);
-                default -> text.length() < TIME_LENGTH ? null : time(text);
+                default -> isLikeIso(text) ? time(text) : withTime(ValueFormat.DATE, text);
             };
         } catch (DateTimeException _) {
             return null;
         }
+    }
+
+    /** Whether a text has the hour of ISO 8601: two digits, and neither AM nor PM. */
+    private static boolean isLikeIso(String text) {
+        return text.length() >= TIME_LENGTH
+                && text.charAt("2026-01-31 12".length()) == ':'
+                && text.charAt("2026-01-31 ".length()) != ' '
+                && Character.toUpperCase(text.charAt(text.length() - 1)) != 'M';
     }
 
     private static @Nullable String date(Matcher text, int year, int month, int day) {
@@ -112,7 +121,7 @@ final class Moments {
         if (parts.group(4) != null) {
             hour =
                     ChronoField.CLOCK_HOUR_OF_AMPM.checkValidIntValue(hour) % 12
-                            + (parts.group(4).equals("P") ? 12 : 0);
+                            + (parts.group(4).equalsIgnoreCase("P") ? 12 : 0);
         }
         return time(date + (hour < 10 ? "T0" : "T") + hour + parts.group(3));
     }

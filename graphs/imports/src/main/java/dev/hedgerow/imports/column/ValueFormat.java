@@ -25,7 +25,7 @@ public enum ValueFormat {
     DECIMAL,
     /** {@code 1,200.50}, also with a currency. */
     AMOUNT_POINT,
-    /** {@code 1.200,50}, also with a currency. */
+    /** {@code 1.200,50}, also with a currency; and {@code 52,520008} or {@code 1,5E-05}. */
     AMOUNT_COMMA,
     /** Numbers that a double holds without rounding, or that are a double with all its digits. */
     REAL,
@@ -50,10 +50,10 @@ public enum ValueFormat {
     TEXT;
 
     /** The most digits after the point of a decimal number; beyond them it is a measurement. */
-    private static final int SCALE_MAX = 4;
+    static final int SCALE_MAX = 4;
 
     /** With {@link #SCALE_MAX} they fit into {@code Decimal(18,4)}. */
-    private static final int WHOLE_DIGITS_MAX = 14;
+    static final int WHOLE_DIGITS_MAX = 14;
 
     /** A double holds this many digits without rounding. */
     static final int DOUBLE_DIGITS = 15;

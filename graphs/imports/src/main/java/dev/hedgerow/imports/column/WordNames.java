@@ -76,7 +76,7 @@ public final class WordNames {
     /** The name of the type for the rows of a file: {@code OrderItem} for order_items.csv. */
     public static String type(String file) {
         String table = FOLDER.matcher(Parts.table(file)).replaceFirst("");
-String base = ENDING.matcher(table).replaceFirst("");
+        String base = ENDING.matcher(table).replaceFirst("");
         String plain = NUMBERS.matcher(base).replaceAll("");
         String name = capitals(words(plain));
         return name.isEmpty() || !Character.isLetter(name.charAt(0)) ? "Row" + name : name;

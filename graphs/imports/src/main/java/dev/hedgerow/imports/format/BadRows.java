@@ -5,7 +5,7 @@ import dev.hedgerow.files.Csv;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowBatch;
 import dev.hedgerow.files.RowSource;
-import dev.hedgerow.imports.InputFile.Dialect;
+import dev.hedgerow.imports.Dialect;
 import dev.hedgerow.imports.column.ImportResources;
 import dev.hedgerow.kernel.Violation;
 import java.io.IOException;

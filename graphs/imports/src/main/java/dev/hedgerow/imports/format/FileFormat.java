@@ -8,7 +8,7 @@ import dev.hedgerow.files.JsonObjects;
 import dev.hedgerow.files.Parquet;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowSource;
-import dev.hedgerow.imports.InputFile.Dialect;
+import dev.hedgerow.imports.Dialect;
 import dev.hedgerow.imports.column.ColumnProfile;
 import dev.hedgerow.imports.column.ImportResources;
 import dev.hedgerow.kernel.HedgerowException;
@@ -25,10 +25,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.LongConsumer;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The format of a file, by its first bytes. Its name only decides what these leave open. */
 public enum FileFormat {
@@ -40,6 +43,7 @@ public enum FileFormat {
 
     private static final int HEAD_BYTES = 4096;
     private static final int SAMPLE_ROWS = 20;
+    private static final int TITLE_LINES_MAX = 10;
     private static final String UTF_8_MARK = "\u00ef\u00bb\u00bf";
     private static final Pattern XML = Pattern.compile("<(\\?xml|!--|!DOCTYPE|graphml|gexf|html)");
     private static final Pattern JSON = Pattern.compile("(\\[\\s*+)?\\{\\s*+\"[^\"]*+\"\\s*+:");
@@ -126,10 +130,13 @@ public enum FileFormat {
                         layout,
                         Compression.open(path),
                         size,
-                        encoding,
-                        dialect.separator(),
-                        dialect.header().filter(has -> !has).map(_ -> dialect.columns()),
-                        shortRows);
+                        new Csv.Options(
+                                encoding,
+                                dialect.separator(),
+                                dialect.header().filter(has -> !has).map(_ -> dialect.columns()),
+                                shortRows,
+                                dialect.skipLines().orElse(0),
+                                dialect.skipTotals()));
             }
         };
     }
@@ -203,6 +210,41 @@ public enum FileFormat {
                         || above.stream().allMatch(PERIOD.asMatchPredicate())
                 ? FirstLine.UNCLEAR
                 : FirstLine.ROW;
+    }
+
+    /**
+     * The number of lines above the header of a CSV file, if its first line does not fit the rows
+     * or has only one name, and a later one does and has several.
+     */
+    public static OptionalInt titleLines(Path path, Dialect dialect) {
+        return isTable(path, dialect)
+                ? OptionalInt.empty()
+                : IntStream.rangeClosed(1, TITLE_LINES_MAX)
+                        .filter(lines ->
+                                isTable(path, dialect.skipping(lines))
+                                        && firstLine(path, dialect.skipping(lines))
+                                                == FirstLine.HEADER)
+                        .findFirst();
+    }
+
+    /** Whether most of the first rows have all fields of the header, and more than one. */
+    private static boolean isTable(Path path, Dialect dialect) {
+        var shortLines = new HashSet<Long>();
+        try (RowSource source = CSV.open(path, Set.of(), dialect, Optional.of(shortLines::add))) {
+            List<Row> rows =
+                    Stream.generate(source::next)
+                            .limit(SAMPLE_ROWS)
+                            .flatMap(Optional::stream)
+                            .toList();
+            long complete =
+                    rows.stream()
+                            .filter(row ->
+                                    row instanceof Row.NodeRow node
+                                            && node.values().size() > 1
+                                            && !shortLines.contains(row.place().line()))
+                            .count();
+            return 2 * complete > rows.size();
+        }
     }
 
     /** The size of a file's content; empty if it is packed. */

@@ -48,7 +48,9 @@ public final class ForeignFormats {
                             "dump backup",
                             "[DB][ZG]V[12][\\x00-\\x1f(]",
                             "a Neo4j dump or backup, which only Neo4j can read: load it with 'neo4j-admin database load', start Neo4j, and run 'hedgerow import GRAPH bolt://HOST:7687'. If it is a Hedgerow dump, use 'hedgerow graph load-dump'"),
-                    new Signature("", "(?s)\\{\\s*+\"version\" ?:.*\"graphId\" ?:",
+                    new Signature(
+                            "",
+                            "(?s)\\{\\s*+\"version\" ?:.*\"graphId\" ?:",
                             "the manifest of an export, whose files have a schema already: create the graph with its schema.pg, and run 'hedgerow load GRAPH DIRECTORY'"),
                     new Signature("", "BZh[1-9]1AY", "compressed with bzip2" + UNPACK),
                     new Signature("", "\\xfd7zXZ", "compressed with xz" + UNPACK),

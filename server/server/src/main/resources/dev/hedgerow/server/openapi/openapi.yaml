@@ -492,7 +492,7 @@ paths:
       parameters:
         - {name: import, in: path, required: true, description: "An id that the caller chooses: letters, digits and hyphens", schema: {type: string, pattern: "^[A-Za-z0-9-]{1,64}$"}}
         - {name: file, in: path, required: true, description: "Its name. For a table, the extension determines the format: csv, jsonl, ndjson, json or parquet, also with .gz or .zst. A .zip archive stands for its files", schema: {type: string, maxLength: 100}}
-        - {name: path, in: query, description: "The file's path on the client, with slashes. Errors refer to it, and its last segment replaces `file` as the table name, so several files can share a name", schema: {type: string, maxLength: 4096}}
+        - {name: path, in: query, description: "The file's path on the client, with slashes. Errors refer to it, and its last segment replaces `file` as the table name, so several files can share a name. A part such as `sales/region=north/part-0.csv` gets its table and further columns from its directories", schema: {type: string, maxLength: 4096}}
         - {name: graph, in: query, description: "In a fleet, every request of an import into an existing graph names it, so that the files go to its cell", schema: {type: string}}
       requestBody: {required: true, content: {"application/octet-stream": {schema: {type: string, contentMediaType: "application/octet-stream"}}}}
       responses:
@@ -3692,6 +3692,9 @@ components:
         skipBadRows: {type: boolean, description: "Whether rows that cannot be read, or lack their key or an end, are left out and counted"}
         names: {type: array, items: {type: string}, description: "The columns of a CSV file without a header"}
         padShortRows: {type: boolean, description: "Whether the fields that a row of a CSV file lacks are null; by default, such a row is an error"}
+        skipLines: {type: integer, description: "The number of lines above the header of a CSV file; by default, a title there is an error"}
+        skipTotals: {type: boolean, description: "Whether the rows of a CSV file that begin with a word such as Total are left out; by default, it is an error if the last row does"}
+        dateFormats: {type: object, additionalProperties: {type: string}, description: "By column, the pattern of its dates, such as `d/M/yy` or `dd-MMM-yyyy HH:mm`"}
       additionalProperties: false
     FindRequest:
       description: "A search by property values."
@@ -5280,7 +5283,7 @@ components:
       type: object
       required: [kind, table, column, type, rows, created, examples]
       properties:
-        kind: {type: string, enum: [REPEATED_KEY, CREATED_NODE, NO_NODE, NO_END, NO_KEY, NUMBERED_ROWS, UNCLEAR_NUMBER, MIXED_CURRENCIES, NOT_FINITE, TRIMMED_KEY, POSSIBLE_REFERENCE, POSSIBLE_NODES, SHORT_ROW, DROPPED_EDGE, UNCLEAR_DATE, NO_HEADER, UNCLEAR_HEADER, BAD_ROW, SEVERAL_LABELS, UNDIRECTED, MARKUP]}
+        kind: {type: string, enum: [REPEATED_KEY, CREATED_NODE, NO_NODE, NO_END, NO_KEY, NUMBERED_ROWS, UNCLEAR_NUMBER, MIXED_CURRENCIES, NOT_FINITE, TRIMMED_KEY, POSSIBLE_REFERENCE, POSSIBLE_NODES, SHORT_ROW, DROPPED_EDGE, UNCLEAR_DATE, ODD_NUMBER, ODD_DATE, NO_HEADER, UNCLEAR_HEADER, BAD_ROW, SEVERAL_LABELS, UNDIRECTED, MARKUP]}
         table: {type: string, description: "The names of the files"}
         column: {type: string, description: "The column, or the columns of a key"}
         type: {type: string, description: "The type whose key the column has; for numbers in doubt the type of the property"}

@@ -111,18 +111,66 @@ class ImportCommandTest {
         file("lake/_old.csv", "id\n1\n");
         String lake = folder.resolve("lake").toString();
 
-        assertThat(run("import", "lake", lake, "--key", "shops=id", "--yes")).as(this::output).isZero();
+        assertThat(run("import", "lake", lake, "--key", "shops=id", "--yes"))
+                .as(this::output)
+                .isZero();
         assertThat(run("import", "lake", lake, "--sync", "--yes")).as(this::output).isZero();
 
         assertThat(output()).contains("Left out 1 hidden file", "_old.csv");
         out.reset();
-        String cypher = "MATCH (n) RETURN labels(n)[0] AS type, properties(n)['year'] + 1 AS next, properties(n)['region'] AS region, count(*) ORDER BY type, next";
+        String cypher =
+                "MATCH (n) RETURN labels(n)[0] AS type, properties(n)['year'] + 1 AS next, properties(n)['region'] AS region, count(*) ORDER BY type, next";
         assertThat(run("query", "lake", cypher, "--format", "csv")).as(this::output).isZero();
-        assertThat(output().lines().skip(1)).containsExactly("Sale,2026,a b,2", "Sale,2027,c,1", "Shop,,,2");
+        assertThat(output().lines().skip(1))
+                .containsExactly("Sale,2026,a b,2", "Sale,2027,c,1", "Shop,,,2");
 
         file("lake/shops/_delta_log/0.json", "{}");
         assertThat(run("import", "lake", lake, "--yes")).isNotZero();
         assertThat(output()).contains("Delta Lake");
+    }
+
+    @Test
+    void datasetRemembersTitlesTotalsAndDateFormats() throws IOException {
+        String text = "Shops\nid,opened,staff\n1,3/15/26,2\n2,11/2/25,3\nTotal,,5\n";
+        String shops = file("report/shops.csv", text).toString();
+
+        assertThat(
+                        run(
+                                "import",
+                                "report",
+                                shops,
+                                "--skip-lines",
+                                "1",
+                                "--skip-totals",
+                                "--dry-run"))
+                .isZero();
+        assertThat(output()).contains("'3/15/26'", "--date-format");
+        assertThat(
+                        run(
+                                "import",
+                                "report",
+                                shops,
+                                "--skip-lines",
+                                "1",
+                                "--skip-totals",
+                                "--date-format",
+                                "shops.opened=M/d/yy",
+                                "--yes"))
+                .as(this::output)
+                .isZero();
+        file("report/shops.csv", text.replace("11/2/25", "11/3/25"));
+        assertThat(run("import", "report", shops, "--yes")).as(this::output).isZero();
+
+        out.reset();
+        assertThat(
+                        run(
+                                "query",
+                                "report",
+                                "MATCH (s) RETURN sum(s.opened.day), sum(s.staff)",
+                                "--format",
+                                "csv"))
+                .isZero();
+        assertThat(output().lines().skip(1)).containsExactly("18,5");
     }
 
     @Test

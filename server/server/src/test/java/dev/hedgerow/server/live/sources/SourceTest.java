@@ -102,7 +102,9 @@ class SourceTest {
         graph.file("orders/country=FR/part-0.csv", "order_id\n8\n");
         graph.file("notes/day=1/first.csv", "note_id\n5\n");
         graph.act("touch").await("fresh");
-        assertThat(graph.rows("MATCH (o:Order), (n:Note) RETURN o.country, n.day ORDER BY o.order_id"))
+        assertThat(
+                        graph.rows(
+                                "MATCH (o:Order), (n:Note) RETURN o.country, n.day ORDER BY o.order_id"))
                 .containsExactly("DE|1", "FR|1");
 
         graph.file("orders/_delta_log/0.json", "{}");
@@ -137,6 +139,12 @@ class SourceTest {
         graph.file("items.csv", "id,n\n1,11\n,12\n3\n4,Infinity\n");
         graph.act("resume").await("fresh");
         assertThat(graph.rows(ALL)).containsExactly("1|11", "3|null", "4|null");
+
+        assertThat(change(graph, "1,11\nTotal,11\n").failure()).contains("{\"skipTotals\": true}");
+        graph.file("_import.json", "{\"skipTotals\": true, \"skipLines\": 1}");
+        graph.file("items.csv", "Items\nid,n\n1,11\nTotal,11\n");
+        graph.act("resume").await("fresh");
+        assertThat(graph.rows(ALL)).containsExactly("1|11");
     }
 
     @Test

@@ -1,0 +1,258 @@
+package dev.hedgerow.imports;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_16;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.argumentSet;
+
+import dev.hedgerow.kernel.HedgerowException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * One table as people and spreadsheets save it gives the same rows, or a message with the cause.
+ */
+class FileVariantsTest {
+    private static final String CSV =
+            """
+            id,name,lat,joined,seen,paid
+            1,Zoë,52.520008,2026-03-15,2026-03-15 09:05:00,true
+            2,Bob,48.137154,2025-11-02,2026-03-16 21:05:00,false
+            3,Cid,9.993682,2026-01-28,2026-03-17 11:00:00,true
+            """;
+
+    private static final String JSON =
+            """
+            {"id": 1, "name": "Zoë", "lat": 52.520008, "joined": "2026-03-15", "seen": "2026-03-15T09:05:00Z", "paid": true}
+            {"id": 2, "name": "Bob", "lat": 48.137154, "joined": "2025-11-02", "seen": "2026-03-16T21:05:00Z", "paid": false}
+            {"id": 3, "name": "Cid", "lat": 9.993682, "joined": "2026-01-28", "seen": "2026-03-17T11:00:00Z", "paid": true}
+            """;
+
+    private static final String SEMICOLONS = CSV.replace(',', ';');
+    private static final String DAY = "([0-9]{2})([0-9]{2})-([0-9]{2})-([0-9]{2})(?=,)";
+    private static final String CLEAN = "";
+
+    @TempDir Path folder;
+
+    private static Arguments csv(String variant, String text, String cause) {
+        return argumentSet(variant, "members.csv", text.getBytes(UTF_8), cause);
+    }
+
+    private static Arguments json(String variant, String text, String cause) {
+        return argumentSet("JSON, " + variant, "members.jsonl", text.getBytes(UTF_8), cause);
+    }
+
+    static Stream<Arguments> layouts() {
+        return Stream.of(
+                csv("CRLF", CSV.replace("\n", "\r\n"), CLEAN),
+                csv("CR", CSV.replace('\n', '\r'), CLEAN),
+                csv("no last line end", CSV.strip(), CLEAN),
+                csv("mark", "\ufeff" + CSV, CLEAN),
+                argumentSet(
+                        "UTF-16", "members.txt", CSV.replace(',', '\t').getBytes(UTF_16), CLEAN),
+                argumentSet(
+                        "Latin-1",
+                        "members.csv",
+                        CSV.getBytes(ISO_8859_1),
+                        "members.csv:2.*--encoding"),
+                csv("semicolons", SEMICOLONS, CLEAN),
+                csv("bars", CSV.replace(',', '|'), CLEAN),
+                csv("sep=", "sep=;\r\n" + SEMICOLONS, CLEAN),
+                csv("padding", CSV.replace(",", ", ").replace("Bob", "\"Bob\""), CLEAN),
+                csv("empty column", CSV.replace("\n", ",\n"), CLEAN),
+                csv("capitals", CSV.replace("id,name", "ID,Name").replace("true", "TRUE"), CLEAN),
+                csv(
+                        "empty rows",
+                        "\n \n" + SEMICOLONS.replace("\n2", "\n;;;;;\n  \n2") + "\n",
+                        CLEAN),
+                csv("title", "Members\n" + CSV, "--skip-lines 1,"),
+                csv("title over semicolons", "Members\n\n" + SEMICOLONS, "--skip-lines 1,"),
+                csv("title with a comma", "Members, March\n" + SEMICOLONS, "--skip-lines 1,"),
+                csv("title in cells", "Members,,,,,\nof March,,,,,\n" + CSV, "--skip-lines 2,"),
+                csv("totals", CSV + "Total,,110.6,,,\n", "members.csv:5.*--skip-totals"),
+                csv("only a header", "id,name\n", "members.csv: there are no rows"),
+                json("clean", JSON, CLEAN),
+                json(
+                        "mark, CRLF and empty lines",
+                        "\ufeff" + JSON.replace("\n", "\r\n \r\n"),
+                        CLEAN),
+                json("array", "[" + JSON.strip().replace("\n", ",\n") + "]", CLEAN),
+                json("NaN", JSON.replace("9.993682", "NaN"), "members.jsonl:3.*'NaN' \\("),
+                json(
+                        "trailing comma",
+                        JSON.replace("false}", "false,}"),
+                        "members.jsonl:2.*not JSON"));
+    }
+
+    static Stream<Arguments> values() {
+        return Stream.of(
+                csv("decimal comma", SEMICOLONS.replace('.', ','), CLEAN),
+                csv(
+                        "exponent",
+                        SEMICOLONS.replace('.', ',').replace("9,993682", "99,93682E-01"),
+                        CLEAN),
+                csv("short hour", CSV.replace("09:05:00", "9:05"), CLEAN),
+                csv(
+                        "PM",
+                        CSV.replace("21:05:00", "9:05 PM").replace("11:00:00", " 11:00 am"),
+                        CLEAN),
+                csv("dots", CSV.replaceAll(DAY, "$4.$3.$1$2"), CLEAN),
+                csv("month first", CSV.replaceAll(DAY, "$3/$4/$1$2"), CLEAN),
+                csv("short year", CSV.replaceAll(DAY, "$3/$4/$2"), "ODD_DATE joined \\[03/15/26]"),
+                csv("one odd date", CSV.replace("2025-11-02", "soon"), "ODD_DATE joined \\[soon]"),
+                csv("error", CSV.replace("9.993682", "#DIV/0!"), "ODD_NUMBER lat \\[#DIV/0!]"),
+                csv("brackets", CSV.replace("9.993682", "(9.99)"), "ODD_NUMBER lat \\[\\(9.99\\)]"),
+                json(
+                        "quoted number",
+                        JSON.replace("9.993682", "\"9.9\""),
+                        "ODD_NUMBER lat \\[9.9]"),
+                json(
+                        "word for null",
+                        JSON.replace("2025-11-02", "N/A"),
+                        "ODD_DATE joined \\[N/A]"));
+    }
+
+    /** The rows after their notices, or the error. */
+    private String result(String name, byte[] content, Dialect dialect) throws IOException {
+        Path own = Files.createTempDirectory(folder, "in");
+        var file =
+                InputFile.parse(
+                        Files.write(own.resolve(name), content).toString(),
+                        List.of(),
+                        InputFile.Progress.NONE);
+        try {
+            Proposal proposal =
+                    Proposal.of(
+                            List.of(file.with(file.choice(), dialect)), ImportOptions.DEFAULT, own);
+            return proposal.problems().stream()
+                            .filter(each -> each.kind() != RowProblem.Kind.POSSIBLE_NODES)
+                            .map(each -> each.kind() + " " + each.column() + " " + each.examples())
+                            .collect(Collectors.joining())
+                    + ConvertedText.of(proposal);
+        } catch (HedgerowException e) {
+            return e.getMessage() + e.violations();
+        }
+    }
+
+    private String result(String text, Dialect dialect) throws IOException {
+        return result("members.csv", text.getBytes(UTF_8), dialect);
+    }
+
+    private static Dialect dialect(int lines, boolean skipTotals, Map<String, String> dates) {
+        return new Dialect(
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                Optional.empty(),
+                false,
+                false,
+                Optional.of(lines),
+                Optional.of(skipTotals),
+                dates);
+    }
+
+    @Test
+    void cleanFileHasItsValues() throws IOException {
+        assertThat(result(CSV, Dialect.DEFAULT).replace('"', '\''))
+                .contains(
+                        "{'id':1,'name':'Zoë','lat':52.520008,'joined':'2026-03-15','seen':'2026-03-15T09:05:00Z','paid':true}");
+    }
+
+    @ParameterizedTest
+    @MethodSource({"layouts", "values"})
+    void variantIsReadOrItsCauseIsNamed(String name, byte[] content, String cause)
+            throws IOException {
+        String result = result(name, content, Dialect.DEFAULT);
+
+        if (cause.equals(CLEAN)) {
+            assertThat(result).isEqualTo(result(CSV, Dialect.DEFAULT));
+        } else {
+            assertThat(result).containsPattern(cause);
+        }
+    }
+
+    @Test
+    void optionsThatTheMessagesNameGiveTheCleanResult() throws IOException {
+        String report = "\"Members\n\n" + SEMICOLONS.replace('.', ',') + "Total;;110,6\n";
+        String dates = CSV.replaceAll(DAY, "$3/$4/$2");
+        String clean = result(CSV, Dialect.DEFAULT);
+
+        assertThat(result(report, dialect(1, true, Map.of()))).isEqualTo(clean);
+        assertThat(
+                        result(
+                                dates,
+                                dialect(
+                                        0,
+                                        false,
+                                        Map.of(
+                                                "joined",
+                                                "M/d/yy",
+                                                "seen",
+                                                "yyyy-MM-dd[ HH:mm:ss]"))))
+                .isEqualTo(clean);
+        assertThat(result("firm,staff\nShell,3\nTotal,4\n", dialect(0, false, Map.of())))
+                .contains("Total");
+        assertThat(result("title\n" + CSV + "4,a,b,c,d,e,f\n", dialect(1, false, Map.of())))
+                .contains("members.csv:6");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "joined, d/M/yy, members.csv:2: joined must be a date of the format 'd/M/yy'",
+        "seen, yyyy-MM-dd hh:mm:ss, members.csv:2: seen must be a date",
+        "joined, {, must be a pattern",
+        "left, d/M/yy, must name one of the columns"
+    })
+    void dateFormatThatDoesNotFitIsAnError(String column, String pattern, String message)
+            throws IOException {
+        assertThat(result(CSV, dialect(0, false, Map.of(column, pattern)))).contains(message);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "\"oak\"|[\"oak\"]",
+                "{\"a\":1}|\"12\"",
+                "7|[1]",
+                "[\"a\"]|\"N/A\"",
+                "{\"a\":1}|\"[1]\""
+            })
+    void fieldWithTwoShapesKeepsBoth(String first, String second) throws IOException {
+        String rows = "{\"id\":1,\"a\":%s}\n{\"id\":2,\"a\":%s}\n".formatted(first, second);
+
+        assertThat(result("trees.jsonl", rows.getBytes(UTF_8), Dialect.DEFAULT))
+                .contains("\"id\":1,\"a\":" + first + "}", "\"id\":2,\"a\":" + second + "}");
+    }
+
+    @Test
+    void rangeOfDatesIsNoRelationship() throws IOException {
+        assertThat(result("Start,End\n3/1/26,3/4/26\n3/4/26,3/7/26\n", Dialect.DEFAULT))
+                .doesNotContain("\"edge\"");
+    }
+
+    @Test
+    void errorOfAnInferredSchemaNamesTheFile() throws IOException {
+        String header =
+                IntStream.range(0, 600).mapToObj(i -> "q" + i).collect(Collectors.joining(","));
+
+        assertThat(result(header + "\n" + header.replace('q', 'a') + "\n", Dialect.DEFAULT))
+                .contains("Cannot import members.csv: the columns")
+                .doesNotContain("proposal");
+    }
+}
