@@ -157,7 +157,9 @@ def test_partitioned_directory_is_one_table(db: hedgerow.Client, tmp_path: Path)
 
     db.import_files("partitioned", tmp_path / "lake", keys={"sales": "n"})
 
-    found = db.graph("partitioned").query("MATCH (s:Sale) RETURN s.n, s.year, s.region ORDER BY s.n")
+    found = db.graph("partitioned").query(
+        "MATCH (s:Sale) RETURN s.n, s.year, s.region ORDER BY s.n"
+    )
     assert found.rows == rows
 
 

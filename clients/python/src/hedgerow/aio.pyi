@@ -193,7 +193,8 @@ class Client:
     async def import_files(self, name: str, *files: str | os.PathLike[str], **options: Unpack[ImportOptions]) -> Import:
         """Makes a graph of files, directories or ZIP archives, as ``hedgerow import`` does.
 
-        Tables are treated as by :meth:`import_frames`, whose options take the names of the files.
+        Tables are treated as by :meth:`import_frames`, whose options take the names of the files,
+        or that of a directory of parts.
         Files that describe a graph, such as GML, an edge list or a Cypher script, become a new
         open graph, or are merged with one that exists."""
     async def load_dump(self, name: str, file: str | os.PathLike[str], *, idempotency_key: str | None=None) -> Graph:

@@ -125,7 +125,9 @@ def _files_in(given: Path, hidden: list[Path], *, is_hidden: bool = False) -> It
 def upload_names(given: Iterable[str | os.PathLike[str]]) -> dict[str, Path]:
     """The files to send, by a unique name. The server finds their tables from their paths."""
     hidden: list[Path] = []
-    paths = [Path(os.path.abspath(each)) for file in given for each in _files_in(Path(file), hidden)]  # noqa: PTH100 - links keep their names
+    paths = [
+        Path(os.path.abspath(each)) for file in given for each in _files_in(Path(file), hidden)
+    ]
     if hidden := [each for each in hidden if _DATA.search(each.name)]:
         message = "Left out %d hidden files, such as %s: to import one, name it"
         logging.getLogger("hedgerow").warning(message, len(hidden), hidden[0])

@@ -1,5 +1,7 @@
 package dev.hedgerow.uploads;
 
+import dev.hedgerow.files.Parts;
+import java.util.LinkedHashSet;
 import dev.hedgerow.api.Import.ImportAnswer;
 import dev.hedgerow.imports.ColumnAliases;
 import dev.hedgerow.imports.InputFile;
@@ -53,13 +55,8 @@ final class ColumnCheck {
         this.table = table;
         this.questions = questions;
         this.comparison = comparison;
-        header =
-                file.names(names ->
-                        table.columns.stream()
-                                .allMatch(column ->
-                                        isLeftOut(column)
-                                                || !Collections.disjoint(
-                                                        names, table.namesOf(column))));
+        header = new LinkedHashSet<>(file.names(names -> table.isCoveredBy(names, file.leftOut())));
+header.addAll(Parts.isPart(file.name()) ? table.namesOfParts : Set.of());
         nameOf = table.namesIn(header);
     }
 

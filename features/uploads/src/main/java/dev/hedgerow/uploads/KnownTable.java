@@ -1,5 +1,6 @@
 package dev.hedgerow.uploads;
 
+import java.util.Collections;
 import dev.hedgerow.graph.Dataset;
 import dev.hedgerow.graph.ImportRequest;
 import dev.hedgerow.imports.InputFile;
@@ -50,7 +51,10 @@ final class KnownTable {
     /** The columns that any of the files has. */
     final Set<String> present = new HashSet<>();
 
-    final Set<String> dropped = new HashSet<>();
+    /** The names in its parts, which share them: a part can lack a column of only nulls. */
+final Set<String> namesOfParts = new LinkedHashSet<>();
+
+final Set<String> dropped = new HashSet<>();
 
     /** The missing columns that this request has answered for. */
     final Set<String> answered = new HashSet<>();
@@ -99,7 +103,13 @@ final class KnownTable {
                 .collect(Collectors.toSet());
     }
 
-    boolean isKey(String column) {
+    /** Whether some names include one for each column that is imported. */
+boolean isCoveredBy(Set<String> names, Set<String> leftOut) {
+ return columns.stream().filter(column -> !leftOut.contains(column) && !options.leftOut().contains(column))
+   .noneMatch(column -> Collections.disjoint(names, namesOf(column)));
+}
+
+boolean isKey(String column) {
         return property(column).filter(type.key()::contains).isPresent();
     }
 

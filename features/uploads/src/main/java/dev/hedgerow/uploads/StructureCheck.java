@@ -1,5 +1,6 @@
 package dev.hedgerow.uploads;
 
+import dev.hedgerow.files.Parts;
 import static dev.hedgerow.uploads.ImportQuestions.answer;
 import static dev.hedgerow.uploads.ImportQuestions.renamed;
 import static dev.hedgerow.uploads.KnownTable.similarity;
@@ -128,7 +129,13 @@ final class StructureCheck {
             tableOf(file, byName.apply(file.name()))
                     .ifPresent(table -> tableOfFile.put(file.path(), table));
         }
-        List<InputFile> unknown =
+        for (InputFile file : files) {
+ KnownTable table = tableOfFile.get(file.path());
+ if (table != null && Parts.isPart(file.name()) && !table.isCoveredBy(table.namesOfParts, file.leftOut())) {
+   table.namesOfParts.addAll(table.options.withDialect(file).names(names -> table.isCoveredBy(names, file.leftOut())));
+ }
+}
+List<InputFile> unknown =
                 files.stream().filter(file -> !tableOfFile.containsKey(file.path())).toList();
         Map<String, Map<String, Double>> shares =
                 comparison.orElseThrow().shares(unknown, this::pairs);

@@ -14,7 +14,7 @@ final class Resemblance {
 
     private static final Pattern NUMBER =
             Pattern.compile(
-                    "[-+\u2212(]?\\p{Sc}?\\h?[0-9]+([\\h.,'\u2019][0-9]{2,3})*([.,][0-9]+)?([eE][-+]?[0-9]+)?\\h?[\\p{Sc}%]?[-)]?");
+                    "[-+\u2212(]?\\p{Sc}?\\h?[0-9]+([\\h.,'\u2019][0-9]{2,3})*([.,][0-9]+)?([eE][-+]?[0-9]+)?(\\h?[\\p{Sc}%]|\\h\\p{L}{1,3})?[-)]?");
 
     private static final Pattern DATE =
             Pattern.compile(
