@@ -3,6 +3,7 @@ from typing import Any
 
 import pytest
 from conftest import ROOT
+from test_interchange import _run_with_pyarrow
 
 import hedgerow
 
@@ -149,11 +150,14 @@ def test_unknown_date_order_is_rejected(db: hedgerow.Client, tmp_path: Path) -> 
 
 
 def test_partitioned_directory_is_one_table(db: hedgerow.Client, tmp_path: Path) -> None:
-    arrow, dataset = pytest.importorskip("pyarrow"), pytest.importorskip("pyarrow.dataset")
     rows = [(1, 2025, "a/b c+d"), (2, 2025, None), (3, 2026, "süd"), (4, 2026, "50%")]
-    table = arrow.table(dict(zip(["n", "year", "region"], zip(*rows, strict=True), strict=True)))
-    layout = {"partitioning": ["year", "region"], "partitioning_flavor": "hive"}
-    dataset.write_dataset(table, tmp_path / "lake/deep/sales", format="parquet", **layout)
+    write = f"""
+import sys, pyarrow, pyarrow.dataset
+table = pyarrow.table(list(map(list, zip(*{rows!a}))), ["n", "year", "region"])
+layout = dict(partitioning=["year", "region"], partitioning_flavor="hive")
+pyarrow.dataset.write_dataset(table, sys.argv[1], format="parquet", **layout)
+"""
+    _run_with_pyarrow("-c", write, tmp_path / "lake/deep/sales")
 
     db.import_files("partitioned", tmp_path / "lake", keys={"sales": "n"})
 

@@ -3,71 +3,69 @@ import type { ReactNode } from "react";
 import type { FileChoice } from "hedgerow-client/api";
 
 type Setting =
-    | "encoding"
-    | "separator"
-    | "header"
-    | "skipLines"
-    | "skipTotals"
-    | "dateOrder"
-    | "skipBadRows"
-    | "padShortRows";
+    "encoding" | "separator" | "header" | "skipLines" | "skipTotals" | "dateOrder" | "skipBadRows" | "padShortRows";
 
 /** The first option of each sends nothing, so the choice of an earlier import applies. */
-const SETTINGS: { name: Setting; label: string; onlyCsv?: true; options: [string, (string | boolean | number)?][] }[] = [
-    {
-        name: "encoding",
-        label: "Encoding",
-        onlyCsv: true,
-        options: [
-            ["Default encoding"],
-            ...["UTF-8", "windows-1250", "windows-1251", "windows-1252", "GB18030", "Shift_JIS"].map(
-                (each): [string, string] => [each, each],
-            ),
-        ],
-    },
-    {
-        name: "separator",
-        label: "Separator",
-        onlyCsv: true,
-        options: [
-            ["Detect the separator"],
-            ["Comma", ","],
-            ["Semicolon", ";"],
-            ["Tab", "tab"],
-            ["Vertical bar", "|"],
-            ["Space", " "],
-        ],
-    },
-    {
-        name: "header",
-        label: "First line",
-        onlyCsv: true,
-        options: [["Detect the header"], ["With a header", true], ["Without a header", false]],
-    },
-    {
-        name: "skipLines",
-        label: "Title",
-        onlyCsv: true,
-        options: [
-            ["Stop at a title"],
-            ...Array.from({ length: 11 }, (_, lines): [string, number] => [`Skip lines: ${lines}`, lines]),
-        ],
-    },
-    {
-        name: "skipTotals",
-        label: "Totals",
-        onlyCsv: true,
-        options: [["Stop at totals"], ["Skip totals", true], ["Keep totals", false]],
-    },
-    { name: "dateOrder", label: "Dates", options: [["Detect dates"], ["Day first", "dmy"], ["Month first", "mdy"]] },
-    { name: "skipBadRows", label: "Bad rows", options: [["Stop at bad rows"], ["Skip bad rows", true]] },
-    {
-        name: "padShortRows",
-        label: "Short rows",
-        onlyCsv: true,
-        options: [["Stop at short rows"], ["Pad short rows", true]],
-    },
-];
+const SETTINGS: { name: Setting; label: string; onlyCsv?: true; options: [string, (string | boolean | number)?][] }[] =
+    [
+        {
+            name: "encoding",
+            label: "Encoding",
+            onlyCsv: true,
+            options: [
+                ["Default encoding"],
+                ...["UTF-8", "windows-1250", "windows-1251", "windows-1252", "GB18030", "Shift_JIS"].map(
+                    (each): [string, string] => [each, each],
+                ),
+            ],
+        },
+        {
+            name: "separator",
+            label: "Separator",
+            onlyCsv: true,
+            options: [
+                ["Detect the separator"],
+                ["Comma", ","],
+                ["Semicolon", ";"],
+                ["Tab", "tab"],
+                ["Vertical bar", "|"],
+                ["Space", " "],
+            ],
+        },
+        {
+            name: "header",
+            label: "First line",
+            onlyCsv: true,
+            options: [["Detect the header"], ["With a header", true], ["Without a header", false]],
+        },
+        {
+            name: "skipLines",
+            label: "Title",
+            onlyCsv: true,
+            options: [
+                ["Stop at a title"],
+                ...Array.from({ length: 11 }, (_, lines): [string, number] => [`Skip lines: ${lines}`, lines]),
+            ],
+        },
+        {
+            name: "skipTotals",
+            label: "Totals",
+            onlyCsv: true,
+            options: [["Stop at totals"], ["Skip totals", true], ["Keep totals", false]],
+        },
+        {
+            name: "dateOrder",
+            label: "Dates",
+            options: [["Detect dates"], ["Day first", "dmy"], ["Month first", "mdy"]],
+        },
+        { name: "skipBadRows", label: "Bad rows", options: [["Stop at bad rows"], ["Skip bad rows", true]] },
+        {
+            name: "padShortRows",
+            label: "Short rows",
+            onlyCsv: true,
+            options: [["Stop at short rows"], ["Pad short rows", true]],
+        },
+    ];
 
 const isCsv = (file: string): boolean => !/\.(jsonl|ndjson|json|parquet|pq|graphml)(\.gz)?$/i.test(file);
 

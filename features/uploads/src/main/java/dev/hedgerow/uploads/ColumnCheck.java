@@ -1,8 +1,7 @@
 package dev.hedgerow.uploads;
 
-import dev.hedgerow.files.Parts;
-import java.util.LinkedHashSet;
 import dev.hedgerow.api.Import.ImportAnswer;
+import dev.hedgerow.files.Parts;
 import dev.hedgerow.imports.ColumnAliases;
 import dev.hedgerow.imports.InputFile;
 import dev.hedgerow.schema.Property;
@@ -10,9 +9,9 @@ import dev.hedgerow.uploads.StoredAnswer.Kind;
 import dev.hedgerow.uploads.ValueComparison.Pair;
 import dev.hedgerow.uploads.ValueComparison.Source;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -56,7 +55,7 @@ final class ColumnCheck {
         this.questions = questions;
         this.comparison = comparison;
         header = new LinkedHashSet<>(file.names(names -> table.isCoveredBy(names, file.leftOut())));
-header.addAll(Parts.isPart(file.name()) ? table.namesOfParts : Set.of());
+        header.addAll(Parts.isPart(file.name()) ? table.namesOfParts : Set.of());
         nameOf = table.namesIn(header);
     }
 

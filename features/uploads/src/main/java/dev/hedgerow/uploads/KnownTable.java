@@ -1,6 +1,5 @@
 package dev.hedgerow.uploads;
 
-import java.util.Collections;
 import dev.hedgerow.graph.Dataset;
 import dev.hedgerow.graph.ImportRequest;
 import dev.hedgerow.imports.InputFile;
@@ -16,6 +15,7 @@ import dev.hedgerow.uploads.ValueComparison.Source;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -52,9 +52,9 @@ final class KnownTable {
     final Set<String> present = new HashSet<>();
 
     /** The names in its parts, which share them: a part can lack a column of only nulls. */
-final Set<String> namesOfParts = new LinkedHashSet<>();
+    final Set<String> namesOfParts = new LinkedHashSet<>();
 
-final Set<String> dropped = new HashSet<>();
+    final Set<String> dropped = new HashSet<>();
 
     /** The missing columns that this request has answered for. */
     final Set<String> answered = new HashSet<>();
@@ -104,12 +104,13 @@ final Set<String> dropped = new HashSet<>();
     }
 
     /** Whether some names include one for each column that is imported. */
-boolean isCoveredBy(Set<String> names, Set<String> leftOut) {
- return columns.stream().filter(column -> !leftOut.contains(column) && !options.leftOut().contains(column))
-   .noneMatch(column -> Collections.disjoint(names, namesOf(column)));
-}
+    boolean isCoveredBy(Set<String> names, Set<String> leftOut) {
+        return columns.stream()
+                .filter(column -> !leftOut.contains(column) && !options.leftOut().contains(column))
+                .noneMatch(column -> Collections.disjoint(names, namesOf(column)));
+    }
 
-boolean isKey(String column) {
+    boolean isKey(String column) {
         return property(column).filter(type.key()::contains).isPresent();
     }
 

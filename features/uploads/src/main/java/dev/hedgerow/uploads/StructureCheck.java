@@ -1,6 +1,5 @@
 package dev.hedgerow.uploads;
 
-import dev.hedgerow.files.Parts;
 import static dev.hedgerow.uploads.ImportQuestions.answer;
 import static dev.hedgerow.uploads.ImportQuestions.renamed;
 import static dev.hedgerow.uploads.KnownTable.similarity;
@@ -8,6 +7,7 @@ import static dev.hedgerow.uploads.KnownTable.similarity;
 import dev.hedgerow.api.Import;
 import dev.hedgerow.api.Import.ImportAnswer;
 import dev.hedgerow.api.Import.ImportChoices;
+import dev.hedgerow.files.Parts;
 import dev.hedgerow.graph.Dataset;
 import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.imports.InputFile;
@@ -130,12 +130,17 @@ final class StructureCheck {
                     .ifPresent(table -> tableOfFile.put(file.path(), table));
         }
         for (InputFile file : files) {
- KnownTable table = tableOfFile.get(file.path());
- if (table != null && Parts.isPart(file.name()) && !table.isCoveredBy(table.namesOfParts, file.leftOut())) {
-   table.namesOfParts.addAll(table.options.withDialect(file).names(names -> table.isCoveredBy(names, file.leftOut())));
- }
-}
-List<InputFile> unknown =
+            KnownTable table = tableOfFile.get(file.path());
+            if (table != null
+                    && Parts.isPart(file.name())
+                    && !table.isCoveredBy(table.namesOfParts, file.leftOut())) {
+                table.namesOfParts.addAll(
+                        table.options
+                                .withDialect(file)
+                                .names(names -> table.isCoveredBy(names, file.leftOut())));
+            }
+        }
+        List<InputFile> unknown =
                 files.stream().filter(file -> !tableOfFile.containsKey(file.path())).toList();
         Map<String, Map<String, Double>> shares =
                 comparison.orElseThrow().shares(unknown, this::pairs);

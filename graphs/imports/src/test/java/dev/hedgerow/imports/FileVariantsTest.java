@@ -115,8 +115,11 @@ class FileVariantsTest {
                 csv("short year", CSV.replaceAll(DAY, "$3/$4/$2"), "ODD_DATE joined \\[03/15/26]"),
                 csv("one odd date", CSV.replace("2025-11-02", "soon"), "ODD_DATE joined \\[soon]"),
                 csv("error", CSV.replace("9.993682", "#DIV/0!"), "ODD_NUMBER lat \\[#DIV/0!]"),
-                csv("units", CSV.replaceAll("(\\.[0-9]+)", "$1 km"), "ODD_NUMBER lat \\[52.520008 km]"),
-csv("brackets", CSV.replace("9.993682", "(9.99)"), "ODD_NUMBER lat \\[\\(9.99\\)]"),
+                csv(
+                        "units",
+                        CSV.replaceAll("(\\.[0-9]+)", "$1 km"),
+                        "ODD_NUMBER lat \\[52.520008 km]"),
+                csv("brackets", CSV.replace("9.993682", "(9.99)"), "ODD_NUMBER lat \\[\\(9.99\\)]"),
                 json(
                         "quoted number",
                         JSON.replace("9.993682", "\"9.9\""),
