@@ -126,7 +126,7 @@ def check_typescript(files: list[Path], exempt: Exemptions) -> list[bool]:
     return [
         passes("Oxlint", programs / "oxlint", "--deny-warnings", *linted),
         passes("tsc", programs / "tsc", "--project", project),
-        # The client also runs on older versions of JavaScript than the console.
+        # The client resolves its modules as Node.js does, and the console as a bundler does.
         passes("tsc", programs / "tsc", "--project", "clients/typescript"),
         passes("Prettier", "npm", "--prefix", CONSOLE, "run", "prettier", "--", "--check"),
     ]

@@ -70,18 +70,13 @@ export async function send(method: string, url: string, options: RequestOptions)
     return response;
 }
 
-/**
- * Turns the integers of a JSON text that `JSON.parse` would round into strings that begin with the prefix. A reviver
- * cannot do that on Node.js 20, which does not give it the digits.
- */
-export function quoteIntegers(json: string, prefix = ""): string {
-    let inString = false;
-    return /[-:,[]\d{16}/.test(json)
-        ? json.replace(/\\.|"|-?\d[\d.eE+-]*/g, (token) => {
-              inString = inString !== (token === '"');
-              return inString || /\D/.test(token.slice(1)) || !(Math.abs(+token) >= 2 ** 53)
-                  ? token
-                  : `"${prefix + token}"`;
-          })
-        : json;
+/** Parses JSON. `convert` gets the digits of each integer that `JSON.parse` would round. */
+export function parseExactly<T>(json: string, convert: (digits: string) => unknown): T {
+    // Most texts have none, and a reviver is slow.
+    if (!/[-:,[]\d{16}/.test(json)) {
+        return JSON.parse(json);
+    }
+    return JSON.parse(json, (_, value, { source = "" }: { source?: string } = {}) =>
+        /^-?\d+$/.test(source) && !Number.isSafeInteger(value) ? convert(source) : value,
+    );
 }

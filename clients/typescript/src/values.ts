@@ -1,7 +1,7 @@
 /** The values of Cypher that JavaScript does not have, and the JSON form of all values. */
 import type { EdgeCell, Json, NodeCell } from "./api.js";
 import { invalid } from "./errors.js";
-import { newKey, quoteIntegers } from "./http.js";
+import { parseExactly } from "./http.js";
 
 /** A value of a result. An integer is a `bigint` only if a `number` would round it. */
 export type Value =
@@ -66,25 +66,17 @@ export class Path {
 
 /** Parses JSON, with a `bigint` for each integer beyond 2^53. */
 export function parse<T>(json: string): T {
-    // Most texts have none, and a reviver is slow.
-    if (quoteIntegers(json) === json) {
-        return JSON.parse(json);
-    }
-    const mark = `${newKey()}:`;
-    return JSON.parse(quoteIntegers(json, mark), (_, value) =>
-        typeof value === "string" && value.startsWith(mark) ? BigInt(value.slice(mark.length)) : value,
-    );
+    return parseExactly(json, BigInt);
 }
 
 /** The reverse of `parse`. */
 export function stringify(body: unknown): string {
-    const mark = `${newKey()}:`;
     return JSON.stringify(body, (name, value) => {
         if (typeof value === "number" && !Number.isFinite(value)) {
             throw invalid(`'${name}' must be a finite number, got ${value}`);
         }
-        return typeof value === "bigint" ? mark + value : value;
-    }).replace(new RegExp(`"${mark}(-?\\d+)"`, "g"), "$1");
+        return typeof value === "bigint" ? JSON.rawJSON(`${value}`) : value;
+    });
 }
 
 const members = <T>(map: object, convert: (value: never) => T): Record<string, T> =>
