@@ -80,34 +80,35 @@
     <excludedGroups>system,long</excludedGroups>
     <module.jvm.options/>
     <harness>${maven.multiModuleProjectDirectory}/testing/harness</harness>
-    <dep.awssdk>2.54.15</dep.awssdk>
-    <dep.elytron>2.6.4.Final</dep.elytron>
-    <dep.errorprone>2.50.0</dep.errorprone>
-    <dep.nullaway>0.14.3</dep.nullaway>
+    <dep.awssdk>2.59.7</dep.awssdk>
+    <dep.elytron>2.9.4.Final</dep.elytron>
+    <dep.errorprone>2.54.0</dep.errorprone>
+    <dep.nullaway>0.14.4</dep.nullaway>
     <dep.junit>6.1.3</dep.junit>
-    <dep.archunit>1.5.0</dep.archunit>
+    <dep.archunit>1.5.1</dep.archunit>
     <dep.assertj>3.27.7</dep.assertj>
     <dep.jackson>3.3.1</dep.jackson>
     <dep.jacoco>0.8.16</dep.jacoco>
     <dep.cypher>2026.10.2</dep.cypher>
-    <dep.lucene>10.6.0</dep.lucene>
-    <dep.mcp>2.2.0</dep.mcp>
+    <dep.lucene>10.6.1</dep.lucene>
+    <dep.mcp>2.2.1</dep.mcp>
     <!-- The native library of 1.29 sends telemetry from Linux and macOS; NativeLibrariesTest checks an upgrade. -->
     <dep.onnxruntime>1.28.0</dep.onnxruntime>
-    <dep.tokenizers>0.40.0</dep.tokenizers>
+    <dep.tokenizers>0.42.0</dep.tokenizers>
     <dep.parquet>1.18.2</dep.parquet>
-    <dep.snappy>1.1.10.8</dep.snappy>
-    <dep.zstd>1.5.7-6</dep.zstd>
-    <dep.jetty>12.1.15</dep.jetty>
-    <dep.titanium>2.0.0</dep.titanium>
+    <dep.snappy>1.1.10.13</dep.snappy>
+    <dep.zstd>1.6.0-3</dep.zstd>
+    <dep.jetty>12.1.16</dep.jetty>
+    <dep.titanium>2.0.1</dep.titanium>
     <dep.netty>4.2.22.Final</dep.netty>
-    <dep.opentelemetry>1.68.0</dep.opentelemetry>
+    <dep.opentelemetry>1.69.1</dep.opentelemetry>
+    <!-- RatisInternals and the other guards of decision 0037 are written for this release. -->
     <dep.ratis>3.3.0</dep.ratis>
     <dep.ratis-thirdparty>1.1.0</dep.ratis-thirdparty>
-    <dep.rocksdb>11.8.1</dep.rocksdb>
+    <dep.rocksdb>11.14.0</dep.rocksdb>
     <dep.cron-utils>9.2.1</dep.cron-utils>
     <dep.standardwebhooks>1.3.0</dep.standardwebhooks>
-    <dep.slf4j>2.0.17</dep.slf4j>
+    <dep.slf4j>2.0.20</dep.slf4j>
   </properties>
 
   <dependencyManagement>
@@ -119,7 +120,7 @@
       <dependency><groupId>software.amazon.awssdk</groupId><artifactId>bom</artifactId><version>${dep.awssdk}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-bom</artifactId><version>${dep.opentelemetry}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>io.opentelemetry.proto</groupId><artifactId>opentelemetry-proto</artifactId><version>1.11.0-alpha</version></dependency>
-      <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId><version>4.35.1</version></dependency>
+      <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId><version>4.37.1</version></dependency>
       <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>1.0.1</version></dependency>
       <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>${dep.assertj}</version></dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><version>${dep.archunit}</version></dependency>
@@ -144,15 +145,16 @@
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-thirdparty-misc</artifactId><version>${dep.ratis-thirdparty}</version></dependency>
       <dependency><groupId>org.wildfly.security</groupId><artifactId>wildfly-elytron-x500</artifactId><version>${dep.elytron}</version></dependency>
       <dependency><groupId>org.wildfly.security</groupId><artifactId>wildfly-elytron-x500-cert</artifactId><version>${dep.elytron}</version></dependency>
+      <dependency><groupId>org.jboss.logging</groupId><artifactId>jboss-logging</artifactId><version>3.6.3.Final</version></dependency>
       <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><version>42.7.15</version><exclusions><exclusion><groupId>org.checkerframework</groupId><artifactId>checker-qual</artifactId></exclusion></exclusions></dependency>
-      <dependency><groupId>org.checkerframework</groupId><artifactId>checker-qual</artifactId><version>3.55.1</version></dependency>
-      <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><version>2.5.252</version></dependency>
+      <dependency><groupId>org.checkerframework</groupId><artifactId>checker-qual</artifactId><version>4.5.0</version></dependency>
+      <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><version>2.6.260</version></dependency>
       <dependency><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId><version>${dep.rocksdb}</version></dependency>
-      <dependency><groupId>org.duckdb</groupId><artifactId>duckdb_jdbc</artifactId><version>2.0.0.1</version></dependency>
+      <dependency><groupId>org.duckdb</groupId><artifactId>duckdb_jdbc</artifactId><version>2.0.1.0</version></dependency>
       <dependency><groupId>com.apicatalog</groupId><artifactId>titanium-rdf-api</artifactId><version>${dep.titanium}</version></dependency>
       <dependency><groupId>com.apicatalog</groupId><artifactId>titanium-rdf-n-quads</artifactId><version>${dep.titanium}</version></dependency>
-      <dependency><groupId>org.commonmark</groupId><artifactId>commonmark</artifactId><version>0.29.0</version></dependency>
-      <dependency><groupId>de.siegmar</groupId><artifactId>fastcsv</artifactId><version>4.4.0</version></dependency>
+      <dependency><groupId>org.commonmark</groupId><artifactId>commonmark</artifactId><version>0.33.0</version></dependency>
+      <dependency><groupId>de.siegmar</groupId><artifactId>fastcsv</artifactId><version>4.4.1</version></dependency>
       <dependency><groupId>org.apache.parquet</groupId><artifactId>parquet-column</artifactId><version>${dep.parquet}</version></dependency>
       <dependency><groupId>org.apache.parquet</groupId><artifactId>parquet-common</artifactId><version>${dep.parquet}</version></dependency>
       <dependency>
@@ -200,34 +202,34 @@
       </dependency>
       <dependency><groupId>org.apache.parquet</groupId><artifactId>parquet-format-structures</artifactId><version>${dep.parquet}</version>
         <exclusions><exclusion><groupId>javax.annotation</groupId><artifactId>javax.annotation-api</artifactId></exclusion></exclusions></dependency>
-      <dependency><groupId>at.yawk.lz4</groupId><artifactId>lz4-java</artifactId><version>1.14.1</version></dependency>
+      <dependency><groupId>at.yawk.lz4</groupId><artifactId>lz4-java</artifactId><version>1.17.1</version></dependency>
       <dependency><groupId>org.brotli</groupId><artifactId>dec</artifactId><version>0.1.2</version></dependency>
       <dependency><groupId>org.xerial.snappy</groupId><artifactId>snappy-java</artifactId><version>${dep.snappy}</version></dependency>
       <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId><version>${dep.zstd}</version></dependency>
-      <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-core</artifactId><version>1.18.0</version></dependency>
-      <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId><version>1.18.0</version></dependency>
+      <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-core</artifactId><version>1.18.1</version></dependency>
+      <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId><version>1.18.1</version></dependency>
       <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-exposition-textformats</artifactId><version>1.10.0</version></dependency>
       <dependency><groupId>org.neo4j</groupId><artifactId>cypher-v25-antlr-parser</artifactId><version>${dep.cypher}</version></dependency>
       <dependency><groupId>org.antlr</groupId><artifactId>antlr4-runtime</artifactId><version>4.13.2</version></dependency>
-      <dependency><groupId>org.apache.httpcomponents.core5</groupId><artifactId>httpcore5</artifactId><version>5.4.3</version></dependency>
-      <dependency><groupId>com.nimbusds</groupId><artifactId>oauth2-oidc-sdk</artifactId><version>11.39</version></dependency>
-      <dependency><groupId>com.nimbusds</groupId><artifactId>nimbus-jose-jwt</artifactId><version>10.10</version></dependency>
-      <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId><version>3.0.1</version></dependency>
-      <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId><version>1.8</version></dependency>
-      <dependency><groupId>org.neo4j.driver</groupId><artifactId>neo4j-java-driver</artifactId><version>6.3.0</version></dependency>
+      <dependency><groupId>org.apache.httpcomponents.core5</groupId><artifactId>httpcore5</artifactId><version>5.5.1</version></dependency>
+      <dependency><groupId>com.nimbusds</groupId><artifactId>oauth2-oidc-sdk</artifactId><version>11.39.1</version></dependency>
+      <dependency><groupId>com.nimbusds</groupId><artifactId>nimbus-jose-jwt</artifactId><version>10.11.2</version></dependency>
+      <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId><version>3.2</version></dependency>
+      <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId><version>1.9</version></dependency>
+      <dependency><groupId>org.neo4j.driver</groupId><artifactId>neo4j-java-driver</artifactId><version>6.5.0</version></dependency>
       <dependency><groupId>org.opencypher</groupId><artifactId>tck</artifactId><version>1.0.0-M23</version></dependency>
-      <dependency><groupId>io.github.java-diff-utils</groupId><artifactId>java-diff-utils</artifactId><version>4.16</version></dependency>
+      <dependency><groupId>io.github.java-diff-utils</groupId><artifactId>java-diff-utils</artifactId><version>4.18</version></dependency>
       <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId><version>3.3.1</version></dependency>
       <dependency><groupId>io.modelcontextprotocol.sdk</groupId><artifactId>mcp-core</artifactId><version>${dep.mcp}</version></dependency>
       <dependency><groupId>io.modelcontextprotocol.sdk</groupId><artifactId>mcp-json-jackson3</artifactId><version>${dep.mcp}</version></dependency>
       <!-- The SDK asks for a release candidate. -->
-      <dependency><groupId>io.projectreactor</groupId><artifactId>reactor-core</artifactId><version>3.9.0</version></dependency>
+      <dependency><groupId>io.projectreactor</groupId><artifactId>reactor-core</artifactId><version>3.9.1</version></dependency>
       <dependency><groupId>com.microsoft.onnxruntime</groupId><artifactId>onnxruntime</artifactId><version>${dep.onnxruntime}</version></dependency>
       <dependency><groupId>ai.djl.huggingface</groupId><artifactId>tokenizers</artifactId><version>${dep.tokenizers}</version>
         <!-- Only the JNI binding is used. The rest of DJL reports its use to AWS, and downloads native libraries. -->
         <exclusions><exclusion><groupId>ai.djl</groupId><artifactId>api</artifactId></exclusion></exclusions></dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>4.7.7</version></dependency>
-      <dependency><groupId>org.jline</groupId><artifactId>jline</artifactId><version>4.6.0</version></dependency>
+      <dependency><groupId>org.jline</groupId><artifactId>jline</artifactId><version>4.7.1</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-kernel</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-store</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-harness</artifactId><version>${project.version}</version></dependency>
@@ -307,13 +309,13 @@
         </plugin>
         <plugin><artifactId>maven-install-plugin</artifactId><version>3.2.0</version></plugin>
         <plugin><artifactId>maven-dependency-plugin</artifactId><version>3.11.0</version></plugin>
-        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.6.4</version></plugin>
+        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.8.1</version></plugin>
       </plugins>
     </pluginManagement>
     <plugins>
       <plugin>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.7.0</version>
+        <version>3.8.0</version>
         <executions>
           <execution>
             <id>enforce</id>
@@ -351,7 +353,7 @@
       <plugin>
         <!-- For ./mvnw and IDEs. ./hedgerow test runs the same tests with a faster runner (testing/harness). -->
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.7.0</version>
         <configuration>
           <argLine>"@${harness}/jvm.options" "-Djava.util.logging.config.file=${harness}/logging.properties" ${module.jvm.options}</argLine>
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
@@ -482,7 +484,7 @@
         <plugins>
           <plugin>
             <artifactId>maven-source-plugin</artifactId>
-            <version>3.3.1</version>
+            <version>3.5.0</version>
             <executions><execution><goals><goal>jar-no-fork</goal></goals></execution></executions>
           </plugin>
           <plugin>

@@ -13,22 +13,23 @@
   <properties>
     <module.name>dev.hedgerow.compatibility</module.name>
     <dep.kinesis>2.32.0</dep.kinesis>
-    <dep.iceberg>1.10.0</dep.iceberg>
+    <dep.iceberg>1.12.0</dep.iceberg>
     <!-- what the SDK's asynchronous client brings; the server's own is another -->
     <dep.netty>4.1.137.Final</dep.netty>
   </properties>
   <dependencyManagement>
     <dependencies>
-      <dependency><groupId>com.amazonaws</groupId><artifactId>dynamodb-lock-client</artifactId><version>1.4.0</version></dependency>
+      <dependency><groupId>com.amazonaws</groupId><artifactId>dynamodb-lock-client</artifactId><version>1.5.0</version></dependency>
       <dependency><groupId>org.apache.iceberg</groupId><artifactId>iceberg-aws</artifactId><version>${dep.iceberg}</version></dependency>
       <dependency><groupId>org.apache.iceberg</groupId><artifactId>iceberg-api</artifactId><version>${dep.iceberg}</version></dependency>
       <dependency><groupId>org.apache.iceberg</groupId><artifactId>iceberg-core</artifactId><version>${dep.iceberg}</version></dependency>
-      <dependency><groupId>org.apache.hadoop</groupId><artifactId>hadoop-client-api</artifactId><version>3.4.1</version></dependency>
+      <dependency><groupId>org.apache.hadoop</groupId><artifactId>hadoop-client-api</artifactId><version>3.5.0</version></dependency>
       <!-- where the SDK, Iceberg and the server's own libraries want different ones -->
-      <dependency><groupId>org.apache.httpcomponents.client5</groupId><artifactId>httpclient5</artifactId><version>5.6.4</version></dependency>
-      <dependency><groupId>org.apache.httpcomponents.core5</groupId><artifactId>httpcore5-h2</artifactId><version>5.4.3</version></dependency>
+      <dependency><groupId>org.apache.httpcomponents.client5</groupId><artifactId>httpclient5</artifactId><version>5.7</version></dependency>
+      <dependency><groupId>org.apache.httpcomponents.core5</groupId><artifactId>httpcore5-h2</artifactId><version>5.5.1</version></dependency>
       <dependency><groupId>org.slf4j</groupId><artifactId>jcl-over-slf4j</artifactId><version>${dep.slf4j}</version></dependency>
       <dependency><groupId>com.amazonaws</groupId><artifactId>dynamodb-streams-kinesis-adapter</artifactId><version>2.0.1</version></dependency>
+      <!-- what the adapter is built for; with 3.6, a worker gets no records -->
       <dependency><groupId>software.amazon.kinesis</groupId><artifactId>amazon-kinesis-client</artifactId><version>3.1.1</version></dependency>
       <!-- the adapter puts on their interface; nothing of Kinesis is asked -->
       <dependency><groupId>software.amazon.awssdk</groupId><artifactId>kinesis</artifactId><version>${dep.kinesis}</version></dependency>
