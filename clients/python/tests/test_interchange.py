@@ -147,6 +147,19 @@ def test_networkx_writes_files_from_which_a_load_restores_the_values(
     assert second.query("MATCH ()-[r]->() RETURN r.paid").scalar() == 6
 
 
+def test_attribute_with_mixed_types_gets_one_type(db: hedgerow.Client, tmp_path: Path) -> None:
+    first, second = new(db), new(db)
+    first.query("CREATE (a {v: 1})-[:R {w: 9007199254740993}]->({v: true})-[:R {w: 0.5}]->(a)")
+    graph = first.to_networkx()
+
+    networkx.write_gexf(graph, tmp_path / "g.gexf")
+    second.load_networkx(graph)
+
+    assert {type(weight) for *_, weight in graph.edges(data="w")} == {float}
+    values = "MATCH (a)-[r]->() RETURN a.v, r.w ORDER BY r.w"
+    assert repr(second.query(values).rows) == repr(first.query(values).rows)
+
+
 def test_distances_equal_those_of_networkx(db: hedgerow.Client) -> None:
     original = networkx.MultiGraph(networkx.les_miserables_graph())
     original.add_edge("Myriel", "Napoleon", since=date(1804, 12, 2), b=b"\0", d=timedelta(1))

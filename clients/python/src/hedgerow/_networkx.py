@@ -54,7 +54,6 @@ def ends(edge: Relationship) -> tuple[Hashable, Hashable]:
 
 
 def to_networkx(rows: Iterable[Any], key: str | None, scalars: bool) -> networkx.MultiDiGraph:
-    attributes = _flattened if scalars else dict
     graph = library("networkx").MultiDiGraph()
     found = list(entities(rows))
     names: dict[Hashable, Hashable] = {}
@@ -72,16 +71,19 @@ def to_networkx(rows: Iterable[Any], key: str | None, scalars: bool) -> networkx
             labels = list(node.labels) if node.open else [node.type]
             own: dict[str, Any] = {LABELS: labels[0] if len(labels) == 1 else labels}
             own[ID if node.open else KEY] = node.key
-            graph.add_nodes_from([(name, attributes(node.properties | own))])
+            graph.add_nodes_from([(name, node.properties | own)])
     for edge in found:
         if isinstance(edge, Relationship):
             source, target = (names.get(each, each) for each in ends(edge))
             for end in (source, target):
                 if end not in graph:
                     only = {LABELS: end[0], KEY: end[1]} if isinstance(end, tuple) else {ID: end}
-                    graph.add_nodes_from([(end, attributes(only))])
+                    graph.add_nodes_from([(end, only)])
             own = {TYPE: edge.type} | ({} if edge.ends else {ID: edge.id})
-            graph.add_edges_from([(source, target, edge.id, attributes(edge.properties | own))])
+            graph.add_edges_from([(source, target, edge.id, edge.properties | own)])
+    if scalars:
+        _flatten([data for _, data in graph.nodes(data=True)])
+        _flatten([data for *_, data in graph.edges(data=True)])
     return graph
 
 
@@ -97,22 +99,37 @@ def _scalar(value: Any) -> Any:
     return text if isinstance(text, str) else json.dumps(text, ensure_ascii=False)
 
 
-def _flattened(attributes: Mapping[str, Any]) -> dict[str, Any]:
-    """Scalars, and in one more attribute the values that they stand for."""
-    flat = {name: _scalar(value) for name, value in attributes.items()}
-    exact = {k: encode(v) for k, v in attributes.items() if flat[k] is not v}
-    return flat | {EXACT: json.dumps(exact)} if exact else flat
+def _flatten(rows: list[dict[str, Any]]) -> None:
+    """Leaves scalars, and in one more attribute the values that they stand for.
+
+    GEXF has one type for each attribute, so mixed numbers become floats, and other mixes strings.
+    """
+    flats = [{name: _scalar(value) for name, value in row.items()} for row in rows]
+    types: dict[str, set[type]] = defaultdict(set)
+    for flat in flats:
+        for name, value in flat.items():
+            types[name].add(type(value))
+    common = {k: float if v == {int, float} else str for k, v in types.items() if len(v) > 1}
+    for row, flat in zip(rows, flats, strict=True):
+        flat |= {name: common[name](flat[name]) for name in common.keys() & flat.keys()}
+        exact = {k: encode(v) for k, v in row.items() if flat[k] is not v}
+        row |= flat | {EXACT: json.dumps(exact)} if exact else flat
+
+
+def _stands_for(value: Any, exact: Any) -> bool:
+    scalar = _scalar(exact)
+    if isinstance(value, float):
+        return isinstance(scalar, (int, float)) and value == float(scalar)
+    return isinstance(value, str) and value == str(scalar)
 
 
 def _restored(attributes: Mapping[str, Any]) -> Mapping[str, Any]:
-    """Reverses :func:`_flattened` for the attributes that nobody has changed since."""
+    """Reverses :func:`_flatten` for the attributes that nobody has changed since."""
     if not attributes.get(EXACT):
         return attributes
     exact = {name: decode(value) for name, value in json.loads(attributes[EXACT]).items()}
     return {
-        name: exact[name]
-        if name in exact and isinstance(value, (str, float)) and value == _scalar(exact[name])
-        else value
+        name: exact[name] if name in exact and _stands_for(value, exact[name]) else value
         for name, value in attributes.items()
     }
 
