@@ -49,7 +49,7 @@ public final class SchemaValues {
             case BigInteger _ -> visible(ValueType.Scalar.U64, typed);
             case Json _ -> visible(ValueType.Scalar.JSON, typed);
             case List<?> list -> list.stream().map(SchemaValues::visibleProperty).toList();
-            default -> OpenValueMapper.visible(typed);
+            default -> typed;
         };
     }
 

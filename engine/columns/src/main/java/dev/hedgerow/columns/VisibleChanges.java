@@ -1,7 +1,6 @@
 package dev.hedgerow.columns;
 
 import dev.hedgerow.columns.read.ElementIds;
-import dev.hedgerow.columns.table.OpenValueMapper;
 import dev.hedgerow.cypher.GraphHistory;
 import dev.hedgerow.cypher.GraphHistory.Ends;
 import dev.hedgerow.cypher.GraphHistory.State;
@@ -109,9 +108,7 @@ public final class VisibleChanges {
         if (OpenRow.isOpen(type)) {
             OpenRow row = OpenRow.of(values);
             return new State(
-                    ValueMap.setOf(row.labels()),
-                    OpenValueMapper.visible(row.properties()),
-                    State.NONE.types());
+                    ValueMap.setOf(row.labels()), row.properties().decoded(), State.NONE.types());
         }
         var properties = new LinkedHashMap<String, Object>();
         for (Property property : type.properties()) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.cypher.Cypher;
 import dev.hedgerow.cypher.TestEngine;
-import dev.hedgerow.cypher.VectorValue;
+import dev.hedgerow.cypher.ValueTypes;
 import dev.hedgerow.graph.CreateBranch;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.Graphs;
@@ -382,7 +382,7 @@ class SearchModelTest {
     private static List<List<Object>> nearest(
             Stream<List<@Nullable Object>> rows, List<Double> target, String metric) {
         return rows.flatMap(row ->
-                        Stream.ofNullable(VectorValue.coordinates(row.get(3)))
+                        Stream.ofNullable(ValueTypes.coordinates(row.get(3)))
                                 .filter(vector -> vector.length == target.size())
                                 .map(vector ->
                                         List.of(

@@ -1,6 +1,12 @@
 package dev.hedgerow.cypher;
 
+import dev.hedgerow.cypher.value.Lists;
 import dev.hedgerow.cypher.value.NumberOperations;
+import dev.hedgerow.cypher.value.Points;
+import dev.hedgerow.kernel.DurationValue;
+import dev.hedgerow.kernel.FloatList;
+import dev.hedgerow.kernel.PointValue;
+import dev.hedgerow.kernel.VectorValue;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -44,5 +50,35 @@ public final class ValueTypes {
             case VectorValue _ -> "VECTOR";
             default -> "BYTES";
         };
+    }
+
+    /**
+     * A point from a caller. Its longitude is wrapped to the range from -180 to 180.
+     *
+     * @throws dev.hedgerow.kernel.HedgerowException CYPHER_INVALID if there is no such point
+     */
+    public static PointValue point(int srid, List<Double> coordinates) {
+        return Points.checked(srid, coordinates);
+    }
+
+    /** A copy of the coordinates of a vector or of a list of numbers; null for other values. */
+    public static float @Nullable [] coordinates(@Nullable Object value) {
+        if (value instanceof VectorValue vector) {
+            return vector.components().clone();
+        }
+        if (!(Lists.view(value) instanceof List<?> list) || list.isEmpty()) {
+            return null;
+        }
+        if (list instanceof FloatList floats) {
+            return floats.toFloats();
+        }
+        var coordinates = new float[list.size()];
+        for (int i = 0; i < coordinates.length; i++) {
+            if (!(list.get(i) instanceof Number number)) {
+                return null;
+            }
+            coordinates[i] = number.floatValue();
+        }
+        return coordinates;
     }
 }

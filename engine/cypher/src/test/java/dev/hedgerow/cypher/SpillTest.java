@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.FloatList;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.VectorValue;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;

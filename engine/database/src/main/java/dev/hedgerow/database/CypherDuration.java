@@ -1,6 +1,6 @@
 package dev.hedgerow.database;
 
-import dev.hedgerow.cypher.DurationValue;
+import dev.hedgerow.kernel.DurationValue;
 
 /**
  * A Cypher {@code DURATION}. Months, days and seconds are independent, because months and days vary

@@ -1,11 +1,11 @@
 package dev.hedgerow.database;
 
-import dev.hedgerow.cypher.DurationValue;
-import dev.hedgerow.cypher.PointValue;
-import dev.hedgerow.cypher.VectorValue;
+import dev.hedgerow.cypher.ValueTypes;
+import dev.hedgerow.kernel.Blob;
+import dev.hedgerow.kernel.DurationValue;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.schema.Blob;
+import dev.hedgerow.kernel.VectorValue;
 import java.lang.reflect.Array;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -65,7 +65,7 @@ final class JavaValues {
                     value;
             case CypherDuration(long months, long days, long seconds, int nanoseconds) ->
                     DurationValue.of(months, days, seconds, nanoseconds);
-            case Point point -> PointValue.checked(point.srid(), point.coordinates());
+            case Point point -> ValueTypes.point(point.srid(), point.coordinates());
             case FloatVector vector -> new VectorValue(vector.toArray());
             case Integer _, Short _, Byte _ -> ((Number) value).longValue();
             case BigInteger number -> number.longValueExact();

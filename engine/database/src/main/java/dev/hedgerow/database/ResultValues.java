@@ -1,13 +1,14 @@
 package dev.hedgerow.database;
 
-import dev.hedgerow.cypher.DurationValue;
 import dev.hedgerow.cypher.NodeValue;
 import dev.hedgerow.cypher.PathValue;
-import dev.hedgerow.cypher.PointValue;
 import dev.hedgerow.cypher.RelationshipValue;
 import dev.hedgerow.cypher.ValueSizes;
-import dev.hedgerow.cypher.VectorValue;
-import dev.hedgerow.schema.Blob;
+import dev.hedgerow.cypher.ValueTypes;
+import dev.hedgerow.kernel.Blob;
+import dev.hedgerow.kernel.DurationValue;
+import dev.hedgerow.kernel.PointValue;
+import dev.hedgerow.kernel.VectorValue;
 import java.time.temporal.Temporal;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -66,7 +67,7 @@ final class ResultValues {
                     new CypherDuration(months, days, seconds, nanoseconds);
             case PointValue point -> new Point(point.srid(), point.coordinates());
             case VectorValue _ ->
-                    FloatVector.of(Objects.requireNonNull(VectorValue.coordinates(value)));
+                    FloatVector.of(Objects.requireNonNull(ValueTypes.coordinates(value)));
             case Blob blob -> Bytes.of(blob.bytes());
             case List<?> list ->
                     ValueSizes.isPacked(list) ? Collections.unmodifiableList(list) : list(list);

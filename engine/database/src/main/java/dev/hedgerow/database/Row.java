@@ -1,6 +1,6 @@
 package dev.hedgerow.database;
 
-import dev.hedgerow.cypher.VectorValue;
+import dev.hedgerow.cypher.ValueTypes;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -81,7 +81,7 @@ public record Row(List<String> columns, List<@Nullable Object> values) {
 
     /** Returns a vector of a typed graph, or a list of numbers, as its coordinates. */
     public float[] vector(String column) {
-        float[] coordinates = VectorValue.coordinates(get(column));
+        float[] coordinates = ValueTypes.coordinates(get(column));
         return coordinates != null ? coordinates : get(column, FloatVector.class).toArray();
     }
 

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.offset;
 
 import dev.hedgerow.cypher.CsvSource;
-import dev.hedgerow.cypher.VectorValue;
 import dev.hedgerow.embeddings.ModelSettings;
 import dev.hedgerow.embeddings.Models;
 import dev.hedgerow.graph.Commit;
@@ -28,11 +27,11 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
+import dev.hedgerow.kernel.VectorValue;
 import dev.hedgerow.operations.Operations;
 import dev.hedgerow.operations.OperationsRunner;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.Schemas;
-import dev.hedgerow.schema.Vector;
 import dev.hedgerow.search.Metric;
 import dev.hedgerow.simulationruntime.MemoryDisk;
 import dev.hedgerow.store.Store;
@@ -423,7 +422,7 @@ final class ComputedVectorsTest {
 
         try (GraphView view = graph.view(ViewAddress.MAIN)) {
             assertThat(view.node(EntityKey.NodeKey.of("Note", 1L)).orElseThrow().values())
-                    .containsValue(new Vector(EmbeddingServer.vector("a")));
+                    .containsValue(new VectorValue(EmbeddingServer.vector("a")));
         }
     }
 
@@ -459,7 +458,7 @@ final class ComputedVectorsTest {
                                 "ann"));
         var elements = new float[4096];
         Arrays.fill(elements, 1);
-        graphs.storeVectors(graph.id(), 0, "m", Map.of("a", new Vector(elements)));
+        graphs.storeVectors(graph.id(), 0, "m", Map.of("a", new VectorValue(elements)));
         run(ViewAddress.MAIN, "UNWIND range(1, 2100) AS i CREATE (:Note {id: i, body: 'a'})");
         assertThat(run(ViewAddress.MAIN, "MATCH (n:Note) RETURN count(n.v)"))
                 .containsExactly(List.of(2100L));
@@ -485,7 +484,7 @@ final class ComputedVectorsTest {
                         graph.id(),
                         0,
                         "m",
-                        Map.of(text, new Vector(EmbeddingServer.vector(text)))));
+                        Map.of(text, new VectorValue(EmbeddingServer.vector(text)))));
         assertThat(graphs.sweepVectors(graph.id(), _ -> {}, _ -> {})).isOne();
         try (GraphView view = graph.view(ViewAddress.MAIN)) {
             assertThat(texts)
@@ -506,7 +505,7 @@ final class ComputedVectorsTest {
         restart();
         stop();
         run(ViewAddress.MAIN, "RETURN 1");
-        graphs.storeVectors(graph.id(), 0, "m", Map.of("a", new Vector(new float[256])));
+        graphs.storeVectors(graph.id(), 0, "m", Map.of("a", new VectorValue(new float[256])));
         long before = queries.bytes();
         for (int i = 0; i < 5; i++) {
             run(new ViewAddress.Head("b" + i), "RETURN 1");
@@ -540,7 +539,7 @@ final class ComputedVectorsTest {
                 .containsExactly(List.of(List.of(2L)));
         run(ViewAddress.MAIN, "MATCH (n:Note) REMOVE n.v");
         check(await(ViewAddress.MAIN), true);
-        graphs.storeVectors(graph.id(), 0, "m", Map.of("garbage", new Vector(new float[6])));
+        graphs.storeVectors(graph.id(), 0, "m", Map.of("garbage", new VectorValue(new float[6])));
         assertThat(graphs.sweepVectors(graph.id(), _ -> {}, _ -> {})).isOne();
     }
 
@@ -548,7 +547,7 @@ final class ComputedVectorsTest {
     void vectorFromBeforeAnErasureIsNotStored() {
         assertThatThrownBy(() ->
                         graphs.storeVectors(
-                                graph.id(), -1, "m", Map.of("a", new Vector(new float[] {1}))))
+                                graph.id(), -1, "m", Map.of("a", new VectorValue(new float[] {1}))))
                 .hasMessageContaining("erasure");
     }
 }

@@ -2,9 +2,9 @@ package dev.hedgerow.memory;
 
 import dev.hedgerow.api.Memory;
 import dev.hedgerow.core.route.ResponseFormats;
-import dev.hedgerow.cypher.VectorValue;
 import dev.hedgerow.graph.Commit.ValueOrigin;
 import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.kernel.VectorValue;
 import dev.hedgerow.query.QueryAnswer;
 import dev.hedgerow.query.QueryRequest;
 import dev.hedgerow.schema.LabelRule;

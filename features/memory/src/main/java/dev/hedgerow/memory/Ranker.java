@@ -1,6 +1,6 @@
 package dev.hedgerow.memory;
 
-import dev.hedgerow.cypher.VectorValue;
+import dev.hedgerow.kernel.VectorValue;
 import dev.hedgerow.memory.MemoryView.Hit;
 import dev.hedgerow.schema.LabelRule;
 import java.util.Comparator;

@@ -1,9 +1,9 @@
 package dev.hedgerow.exports;
 
-import dev.hedgerow.schema.Blob;
+import dev.hedgerow.kernel.Blob;
+import dev.hedgerow.kernel.VectorValue;
 import dev.hedgerow.schema.ValueType;
 import dev.hedgerow.schema.ValueType.Scalar;
-import dev.hedgerow.schema.Vector;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -170,7 +170,7 @@ final class ParquetPart implements Part {
                             definition);
             case Blob(byte[] bytes) ->
                     writer.write(Binary.fromConstantByteArray(bytes), repetition, definition);
-            case Vector(float[] components) -> {
+            case VectorValue(float[] components, _) -> {
                 for (int i = 0; i < components.length; i++) {
                     writer.write(components[i], i == 0 ? repetition : definition, definition + 1);
                 }

@@ -1,7 +1,7 @@
 package dev.hedgerow.graph;
 
+import dev.hedgerow.kernel.Blob;
 import dev.hedgerow.kernel.HeapSize;
-import dev.hedgerow.schema.Blob;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.OpenValues;

@@ -27,6 +27,7 @@ import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HashKey;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.VectorValue;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.InterfaceType;
@@ -34,7 +35,6 @@ import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.RowField;
 import dev.hedgerow.schema.RowProjector;
 import dev.hedgerow.schema.Schema;
-import dev.hedgerow.schema.Vector;
 import dev.hedgerow.store.EntryBatch;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader.Entry;
@@ -233,7 +233,7 @@ public final class GraphView implements AutoCloseable {
      * @param model identifies the function from texts to vectors
      * @param dimensions 0 for any
      */
-    public Optional<Vector> vector(String model, String text, int dimensions) {
+    public Optional<VectorValue> vector(String model, String text, int dimensions) {
         return StoredVectors.find(open.now(), context.id(), model, text, dimensions);
     }
 

@@ -31,9 +31,9 @@ import dev.hedgerow.kernel.HeapBudget;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.kernel.Reason;
+import dev.hedgerow.kernel.VectorValue;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.Schemas;
-import dev.hedgerow.schema.Vector;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.NamedFields;
@@ -581,7 +581,8 @@ public final class Graphs {
      * @throws HedgerowException LOCKED if an erasure has run since then, because it can have
      *     removed the texts
      */
-    public void storeVectors(GraphId graph, long epoch, String model, Map<String, Vector> byText) {
+    public void storeVectors(
+            GraphId graph, long epoch, String model, Map<String, VectorValue> byText) {
         store.transact(tx -> {
             StoredVectors.store(tx, graph, epoch, model, byText);
             return graph;

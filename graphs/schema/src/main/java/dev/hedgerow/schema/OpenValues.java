@@ -1,8 +1,12 @@
 package dev.hedgerow.schema;
 
 import dev.hedgerow.files.JsonTree;
+import dev.hedgerow.kernel.Blob;
+import dev.hedgerow.kernel.DurationValue;
 import dev.hedgerow.kernel.FloatList;
-import dev.hedgerow.schema.value.TaggedJson;
+import dev.hedgerow.kernel.PointValue;
+import dev.hedgerow.kernel.VectorValue;
+import dev.hedgerow.schema.value.OpenJson;
 import dev.hedgerow.schema.value.TupleConverter;
 import dev.hedgerow.store.TupleWriter;
 import java.nio.charset.StandardCharsets;
@@ -33,8 +37,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The property values of open graphs. A value is read as it was written. Its Java type is Boolean,
  * Long, Double (also NaN and infinite), String, LocalDate, LocalTime, OffsetTime, LocalDateTime,
- * ZonedDateTime, {@link Period}, {@link Point}, {@link Blob} or {@link Vector}, or a List of values
- * of one of these types except the last two.
+ * ZonedDateTime, {@link DurationValue}, {@link PointValue}, {@link Blob} or {@link VectorValue}, or
+ * a List of values of one of these types except the last two.
  */
 public final class OpenValues {
     /** The longest label, relationship type or property name, in bytes of UTF-8. */
@@ -59,16 +63,6 @@ public final class OpenValues {
     private static final int PREFIX = 40;
 
     private OpenValues() {}
-
-    /** A duration of Cypher. Its parts are not converted into each other. */
-    public record Period(long months, long days, long seconds, int nanoseconds) {}
-
-    /** A point in the coordinate reference system with this id. */
-    public record Point(int srid, List<Double> coordinates) {
-        public Point {
-            coordinates = List.copyOf(coordinates);
-        }
-    }
 
     /**
      * The properties of an entity, sorted by name. Immutable, and shared from a statement to its
@@ -306,7 +300,7 @@ public final class OpenValues {
             if (each == null
                     || each instanceof List
                     || each instanceof Blob
-                    || each instanceof Vector) {
+                    || each instanceof VectorValue) {
                 throw new IllegalArgumentException(
                         "a list that contains "
                                 + (each == null ? "null" : "lists, bytes or vectors"));
@@ -325,7 +319,7 @@ public final class OpenValues {
      * @throws IllegalArgumentException that completes "The property cannot be …"
      */
     public static Object ofCell(Object raw) {
-        return TaggedJson.cell(raw);
+        return OpenJson.cell(raw);
     }
 
     private static Object single(Object value) {
@@ -333,7 +327,7 @@ public final class OpenValues {
             throw new IllegalArgumentException("a string with an unpaired surrogate");
         }
         var _ = type(value);
-        return value;
+        return value instanceof VectorValue vector ? vector.stored() : value;
     }
 
     /**
@@ -351,10 +345,10 @@ public final class OpenValues {
             case OffsetTime _ -> "Time";
             case LocalDateTime _ -> "LocalDateTime";
             case ZonedDateTime _ -> "DateTime";
-            case Period _ -> "Duration";
-            case Point _ -> "Point";
+            case DurationValue _ -> "Duration";
+            case PointValue _ -> "Point";
             case Blob _ -> "Blob";
-            case Vector _ -> "Vector";
+            case VectorValue _ -> "Vector";
             case List<?> list -> "[" + (list.isEmpty() ? "" : type(list.getFirst())) + "]";
             default -> throw new IllegalArgumentException("a map or an entity");
         };
@@ -420,9 +414,9 @@ public final class OpenValues {
                     list.stream()
                             .map(OpenValues::literal)
                             .collect(Collectors.joining(", ", "[", "]"));
-            case Period(long months, long days, long seconds, int nanoseconds) ->
+            case DurationValue(long months, long days, long seconds, int nanoseconds) ->
                     "Duration" + List.<Object>of(months, days, seconds, nanoseconds);
-            case Point(int srid, List<Double> coordinates) ->
+            case PointValue(int srid, List<Double> coordinates) ->
                     "Point(%d, %s)".formatted(srid, literal(coordinates));
             case Blob(byte[] bytes) -> "Blob(" + HexFormat.of().formatHex(bytes) + ")";
             default -> type(value) + "(" + value + ")";

@@ -2,8 +2,10 @@ package dev.hedgerow.schema;
 
 import dev.hedgerow.files.JsonTree;
 import dev.hedgerow.files.RawVector;
+import dev.hedgerow.kernel.Blob;
 import dev.hedgerow.kernel.FloatList;
 import dev.hedgerow.kernel.SpellingSuggester;
+import dev.hedgerow.kernel.VectorValue;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.value.PropertyValidator;
 import dev.hedgerow.schema.value.TupleConverter;
@@ -345,7 +347,7 @@ public final class RowCheck {
                     }
                     case Json json -> 4L * json.text().length();
                     case Blob blob -> 2L * blob.bytes().length;
-                    case Vector vector -> 2L * Float.BYTES * vector.components().length;
+                    case VectorValue vector -> 2L * Float.BYTES * vector.components().length;
                     case FloatList floats -> (2L * Double.BYTES) * floats.size();
                     case Collection<?> list -> {
                         long bytes = 0;

@@ -1,5 +1,7 @@
 package dev.hedgerow.schema;
 
+import dev.hedgerow.kernel.Blob;
+import dev.hedgerow.kernel.VectorValue;
 import java.util.List;
 
 /**
@@ -12,7 +14,7 @@ import java.util.List;
  * I32, I64, U32     Long                      Uuid       UUID
  * U64               Long, or BigInteger       Json       {@link Json}
  *                   from 2^63 on              Blob       {@link Blob}
- * F32, F64          Double, finite            Vector(n)  {@link Vector}
+ * F32, F64          Double, finite            Vector(n)  {@link VectorValue}
  * Decimal(p,s)      BigDecimal of scale s     [T]        List of T's, without nulls
  * </pre>
  */

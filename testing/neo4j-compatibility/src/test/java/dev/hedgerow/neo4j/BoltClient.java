@@ -1,8 +1,8 @@
 package dev.hedgerow.neo4j;
 
-import dev.hedgerow.cypher.DurationValue;
 import dev.hedgerow.cypher.tck.ClientScenario;
 import dev.hedgerow.cypher.tck.ValueText;
+import dev.hedgerow.kernel.DurationValue;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

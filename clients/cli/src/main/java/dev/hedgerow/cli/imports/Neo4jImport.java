@@ -8,12 +8,14 @@ import dev.hedgerow.cli.terminal.CellFormat;
 import dev.hedgerow.cli.terminal.ProgressBar;
 import dev.hedgerow.cli.terminal.TextFormat;
 import dev.hedgerow.client.ClientException;
+import dev.hedgerow.kernel.Blob;
+import dev.hedgerow.kernel.DurationValue;
 import dev.hedgerow.kernel.Failure;
-import dev.hedgerow.schema.Blob;
+import dev.hedgerow.kernel.PointValue;
+import dev.hedgerow.kernel.VectorValue;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.OpenValues;
 import dev.hedgerow.schema.Values;
-import dev.hedgerow.schema.Vector;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -263,15 +265,15 @@ final class Neo4jImport {
             case byte[] bytes -> new Blob(bytes);
             case OffsetDateTime time -> time.toZonedDateTime();
             case IsoDuration period ->
-                    new OpenValues.Period(
+                    new DurationValue(
                             period.months(), period.days(), period.seconds(), period.nanoseconds());
             case Point point ->
-                    new OpenValues.Point(
+                    new PointValue(
                             point.srid(),
                             Double.isNaN(point.z())
                                     ? List.of(point.x(), point.y())
                                     : List.of(point.x(), point.y(), point.z()));
-            case Float32Vector vector -> new Vector(vector.toArray());
+            case Float32Vector vector -> new VectorValue(vector.toArray());
             case String _, Boolean _, Long _, Double _, Temporal _ -> value;
             default ->
                     throw ClientException.local(

@@ -114,8 +114,7 @@ final class ChangedProperties {
 
         @Override
         public @Nullable Object get(@Nullable Object name) {
-            Object value = name instanceof String text ? version.get(row, text) : null;
-            return value == null ? null : OpenValueMapper.typedAgain(value);
+            return name instanceof String text ? version.get(row, text) : null;
         }
 
         @Override
@@ -175,10 +174,7 @@ final class ChangedProperties {
                     case IntChunk integers -> out.integer(integers.number(place));
                     case LongChunk integers -> out.integer(integers.number(place));
                     case DoubleChunk floats -> out.real(floats.number(place));
-                    default ->
-                            out.value(
-                                    OpenValueMapper.typedAgain(
-                                            Objects.requireNonNull(chunk.get(place))));
+                    default -> out.value(Objects.requireNonNull(chunk.get(place)));
                 }
             }
         }

@@ -1,7 +1,6 @@
 package dev.hedgerow.columns.open;
 
 import dev.hedgerow.columns.chunk.Chunk;
-import dev.hedgerow.columns.table.OpenValueMapper;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Edge;
 import dev.hedgerow.graph.EntityKey;
@@ -159,7 +158,7 @@ final class OpenEditor {
         }
         var entity =
                 new OpenEntity(after.id(), after.labels(), after.identity(), source, target, false);
-        OpenValues.ByName properties = OpenValueMapper.visible(after.properties());
+        OpenValues.ByName properties = after.properties().decoded();
         if (row < 0) {
             table.properties().add(isNode ? addNode(entity) : addRelationship(entity), properties);
         } else {

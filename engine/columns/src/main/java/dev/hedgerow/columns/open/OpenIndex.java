@@ -2,7 +2,6 @@ package dev.hedgerow.columns.open;
 
 import dev.hedgerow.columns.chunk.Chunk;
 import dev.hedgerow.columns.table.Column;
-import dev.hedgerow.columns.table.OpenValueMapper;
 import dev.hedgerow.columns.table.SortedRows;
 import dev.hedgerow.cypher.ValueRange;
 import dev.hedgerow.graph.EntityIndex;
@@ -56,7 +55,7 @@ public final class OpenIndex implements EntityIndex {
         if (index == null) {
             return false;
         }
-        SortedRows.Span span = index.span(ValueRange.point(OpenValueMapper.visible(value)));
+        SortedRows.Span span = index.span(ValueRange.point(value));
         for (int position = span.from(); position < span.to(); position++) {
             account.checkpoint();
             int row = index.row(position);

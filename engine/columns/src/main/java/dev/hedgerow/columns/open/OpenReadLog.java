@@ -226,7 +226,7 @@ final class OpenReadLog {
                     return value != null
                             && (each.getKey().label().equals(ANY)
                                     || row.labels().contains(each.getKey().label()))
-                            && each.getValue().contains(OpenValueMapper.visible(value));
+                            && each.getValue().contains(value);
                 });
     }
 }

@@ -4,7 +4,6 @@ import dev.hedgerow.columns.chunk.Chunk;
 import dev.hedgerow.columns.chunk.ColumnPatch;
 import dev.hedgerow.columns.chunk.Paged;
 import dev.hedgerow.columns.table.KeyIndex;
-import dev.hedgerow.columns.table.OpenValueMapper;
 import dev.hedgerow.files.ColumnSink;
 import dev.hedgerow.kernel.HeapSize;
 import dev.hedgerow.schema.EdgeType;
@@ -201,9 +200,8 @@ final class OpenSink implements ColumnSink {
         switch (column) {
             case ID -> id = (UUID) value;
             case PROPERTIES -> {
-                Object visible = OpenValueMapper.visible(value);
-                values.add(visible);
-                batch.bytes += ENTRY_BYTES + HeapSize.of(visible);
+                values.add(value);
+                batch.bytes += ENTRY_BYTES + HeapSize.of(value);
             }
             case SOURCE -> source = nodes.applyAsInt((UUID) value);
             default -> target = nodes.applyAsInt((UUID) value);

@@ -67,7 +67,7 @@ final class OpenWriter implements GraphWriter {
     @Override
     public Object asStored(Object value) {
         try {
-            return OpenValueMapper.visible(OpenValueMapper.typed(value));
+            return OpenValueMapper.typed(value);
         } catch (IllegalArgumentException _) {
             // no property has such a value, and the creation says why
             return value;
@@ -76,7 +76,7 @@ final class OpenWriter implements GraphWriter {
 
     private static Object stored(String name, Object value) {
         try {
-            return OpenValueMapper.visible(OpenValueMapper.typed(value));
+            return OpenValueMapper.typed(value);
         } catch (IllegalArgumentException e) {
             throw CypherError.INVALID_PROPERTY_TYPE.of(
                     "The property '%s' cannot be %s.".formatted(name, e.getMessage()));
@@ -256,7 +256,7 @@ final class OpenWriter implements GraphWriter {
                             ? table(isNode).properties().get(row, part.substring(1))
                             : null;
             if (value != null) {
-                all.put(part.substring(1), OpenValueMapper.typedAgain(value));
+                all.put(part.substring(1), value);
             }
         }
         return new OpenRow(

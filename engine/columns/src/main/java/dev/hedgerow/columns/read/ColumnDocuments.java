@@ -1,7 +1,7 @@
 package dev.hedgerow.columns.read;
 
 import dev.hedgerow.cypher.GraphData;
-import dev.hedgerow.cypher.VectorValue;
+import dev.hedgerow.cypher.ValueTypes;
 import dev.hedgerow.kernel.FloatList;
 import dev.hedgerow.search.Documents;
 import dev.hedgerow.search.IndexDefinition;
@@ -84,6 +84,6 @@ public abstract class ColumnDocuments implements Documents {
         Object value = own == null && index.hidden().isEmpty() ? computed(entity) : own;
         return value instanceof FloatList floats
                 ? floats.toFloats()
-                : VectorValue.coordinates(value);
+                : ValueTypes.coordinates(value);
     }
 }

@@ -1,10 +1,9 @@
 package dev.hedgerow.columns.read;
 
-import dev.hedgerow.columns.table.ColumnType;
-import dev.hedgerow.cypher.DurationValue;
 import dev.hedgerow.cypher.ValueTypes;
-import dev.hedgerow.cypher.VectorValue;
-import dev.hedgerow.schema.Blob;
+import dev.hedgerow.kernel.Blob;
+import dev.hedgerow.kernel.DurationValue;
+import dev.hedgerow.kernel.VectorValue;
 import dev.hedgerow.schema.ValueType;
 import dev.hedgerow.schema.Values;
 import java.time.ZonedDateTime;
@@ -37,7 +36,7 @@ public final class RawValues {
             case ZonedDateTime time -> time.toInstant().toString();
             case Temporal time -> time.toString();
             case DurationValue duration -> duration.toString();
-            case VectorValue vector -> ColumnType.vector(vector);
+            case VectorValue vector -> vector.stored();
             case Blob blob -> Values.toJson(blob, false);
             case List<?> list -> {
                 var raw = new ArrayList<@Nullable Object>(list.size());

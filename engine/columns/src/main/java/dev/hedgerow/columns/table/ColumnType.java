@@ -4,12 +4,11 @@ import dev.hedgerow.columns.chunk.ChunkBuilder.Form;
 import dev.hedgerow.columns.chunk.ColumnFormat;
 import dev.hedgerow.columns.chunk.Dictionary;
 import dev.hedgerow.columns.vector.ComputedVectors;
-import dev.hedgerow.cypher.VectorValue;
+import dev.hedgerow.kernel.VectorValue;
 import dev.hedgerow.schema.Json;
 import dev.hedgerow.schema.OpenValues;
 import dev.hedgerow.schema.ValueType;
 import dev.hedgerow.schema.Values;
-import dev.hedgerow.schema.Vector;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.Instant;
@@ -98,14 +97,13 @@ public record ColumnType(ValueType type) {
     Object stored(Object typed) {
         return switch (typed) {
             case OpenValues.ByName all ->
-                    Objects.requireNonNullElse(
-                            OpenValueMapper.visible(all).get(SINGLE), OpenValueMapper.visible(all));
+                    Objects.requireNonNullElse(all.get(SINGLE), all.decoded());
             case Boolean truth -> truth ? 1L : 0L;
             case LocalDate date -> date.toEpochDay();
             case Instant time -> ChronoUnit.MICROS.between(Instant.EPOCH, time);
             case UUID id -> id.toString();
             case Json json -> json.text();
-            case Vector vector -> new VectorValue(vector.components());
+
             case BigInteger number -> new BigDecimal(number);
             case List<?> list -> {
                 var element = new ColumnType(((ValueType.ListOf) type).element());
@@ -127,7 +125,7 @@ public record ColumnType(ValueType type) {
                 yield ((List<?>) stored)
                         .stream().map(isJsonList() ? each::typed : each::typedElement).toList();
             }
-            case ValueType.VectorOf _ -> vector((VectorValue) stored);
+            case ValueType.VectorOf _ -> ((VectorValue) stored).stored();
             case ValueType.Scalar scalar ->
                     switch (scalar) {
                         case BOOL -> ((Long) stored) != 0;
@@ -162,15 +160,6 @@ public record ColumnType(ValueType type) {
             case BigDecimal number when type == ValueType.Scalar.U64 -> number.toBigIntegerExact();
             default -> visible;
         };
-    }
-
-    /** An embedding of a query as a value of the graph. */
-    public static Vector vector(VectorValue value) {
-        var components = new float[value.dimensions()];
-        for (int i = 0; i < components.length; i++) {
-            components[i] = value.get(i);
-        }
-        return new Vector(components);
     }
 
     private static Instant time(long microseconds) {

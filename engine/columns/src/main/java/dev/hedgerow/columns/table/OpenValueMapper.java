@@ -1,46 +1,16 @@
 package dev.hedgerow.columns.table;
 
-import dev.hedgerow.cypher.DurationValue;
-import dev.hedgerow.cypher.PointValue;
 import dev.hedgerow.cypher.ValueTypes;
-import dev.hedgerow.cypher.VectorValue;
 import dev.hedgerow.kernel.FloatList;
 import dev.hedgerow.schema.OpenValues;
-import dev.hedgerow.schema.Vector;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Converts the values of open graphs between the form of the graph and that of queries. Most are
- * the same in both.
- */
+/** Converts the values of queries to those of an open graph, which has no decimals. */
 public final class OpenValueMapper {
     private OpenValueMapper() {}
-
-    /** What queries see of a value, or of all properties. */
-    public static Object visible(Object typed) {
-        return switch (typed) {
-            case OpenValues.Period(long months, long days, long seconds, int nanoseconds) ->
-                    new DurationValue(months, days, seconds, nanoseconds);
-            case OpenValues.Point(int srid, List<Double> coordinates) ->
-                    new PointValue(srid, coordinates);
-            case Vector vector -> new VectorValue(vector.components());
-            case FloatList _ -> typed;
-            case List<?> list
-                    when !list.isEmpty()
-                            && (list.getFirst() instanceof OpenValues.Period
-                                    || list.getFirst() instanceof OpenValues.Point) ->
-                    list.stream().map(OpenValueMapper::visible).toList();
-            default -> typed;
-        };
-    }
-
-    /** What queries see of all properties, sorted by name. */
-    public static OpenValues.ByName visible(OpenValues.ByName typed) {
-        return typed.map((_, value) -> visible(value));
-    }
 
     /**
      * The value of the graph for one of a query. A decimal of scale 0 becomes an integer, and any
@@ -108,31 +78,11 @@ public final class OpenValueMapper {
     /** The properties of the graph for those that queries have read from it, or have stored. */
     @SuppressWarnings("unchecked")
     public static OpenValues.ByName typed(Map<?, ?> visible) {
-        return OpenValues.ByName.of((Map<String, ?>) visible).map((_, value) -> typedAgain(value));
-    }
-
-    /** The same for one value, which needs no check. */
-    public static Object typedAgain(Object visible) {
-        return switch (visible) {
-            case String _, FloatList _ -> visible;
-            case List<?> list when !list.isEmpty() && differs(list.getFirst()) -> typed(list);
-            default -> differs(visible) ? single(visible) : visible;
-        };
-    }
-
-    private static boolean differs(Object visible) {
-        return visible instanceof DurationValue
-                || visible instanceof PointValue
-                || visible instanceof VectorValue;
+        return OpenValues.ByName.of((Map<String, ?>) visible).decoded();
     }
 
     private static Object single(Object visible) {
         return switch (visible) {
-            case DurationValue(long months, long days, long seconds, int nanoseconds) ->
-                    new OpenValues.Period(months, days, seconds, nanoseconds);
-            case PointValue(int srid, List<Double> coordinates) ->
-                    new OpenValues.Point(srid, coordinates);
-            case VectorValue vector -> ColumnType.vector(vector);
             case BigDecimal number when number.scale() == 0 -> exactInteger(number);
             case BigDecimal number -> exactFloat(number);
             default -> visible;

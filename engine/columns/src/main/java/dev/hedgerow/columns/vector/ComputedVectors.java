@@ -8,7 +8,7 @@ import dev.hedgerow.columns.table.EntityTable;
 import dev.hedgerow.columns.table.GraphTables;
 import dev.hedgerow.columns.table.NodeTable;
 import dev.hedgerow.columns.table.Rows;
-import dev.hedgerow.cypher.VectorValue;
+import dev.hedgerow.kernel.VectorValue;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.RowDefinition.ComputedVector;
 import dev.hedgerow.schema.Schema;

@@ -4,10 +4,9 @@ import dev.hedgerow.columns.chunk.Chunk;
 import dev.hedgerow.columns.chunk.ColumnPatch;
 import dev.hedgerow.columns.table.Column;
 import dev.hedgerow.columns.table.Tables;
-import dev.hedgerow.cypher.VectorValue;
 import dev.hedgerow.graph.GraphView;
+import dev.hedgerow.kernel.VectorValue;
 import dev.hedgerow.schema.Schema.EmbeddedProperty;
-import dev.hedgerow.schema.Vector;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -180,7 +179,7 @@ public record VectorFill(Tables tables, long generation, Map<Slot, Gaps> gaps, l
                 if (text.isEmpty()) {
                     continue;
                 }
-                Optional<Vector> found =
+                Optional<VectorValue> found =
                         model.filter(_ -> generation > 0)
                                 .flatMap(id ->
                                         view.vector(id, text, column.property().dimensions()));

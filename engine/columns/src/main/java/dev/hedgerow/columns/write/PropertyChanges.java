@@ -2,8 +2,8 @@ package dev.hedgerow.columns.write;
 
 import dev.hedgerow.columns.read.RawValues;
 import dev.hedgerow.cypher.CypherError;
-import dev.hedgerow.cypher.DurationValue;
 import dev.hedgerow.graph.EntityKey;
+import dev.hedgerow.kernel.DurationValue;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.SchemaAdvice;

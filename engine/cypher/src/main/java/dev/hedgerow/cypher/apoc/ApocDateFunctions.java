@@ -5,12 +5,12 @@ import static dev.hedgerow.cypher.function.Arguments.optional;
 import static dev.hedgerow.cypher.function.Arguments.text;
 
 import dev.hedgerow.cypher.CypherError;
-import dev.hedgerow.cypher.DurationValue;
 import dev.hedgerow.cypher.ast.Keywords;
 import dev.hedgerow.cypher.function.Arguments;
 import dev.hedgerow.cypher.function.CallContext;
 import dev.hedgerow.cypher.function.FunctionRegistry;
 import dev.hedgerow.cypher.value.ValueFormat;
+import dev.hedgerow.kernel.DurationValue;
 import java.text.ParsePosition;
 import java.text.SimpleDateFormat;
 import java.time.Instant;

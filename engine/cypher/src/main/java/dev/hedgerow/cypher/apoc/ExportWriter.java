@@ -5,12 +5,12 @@ import static dev.hedgerow.cypher.function.Arguments.text;
 
 import dev.hedgerow.cypher.NodeValue;
 import dev.hedgerow.cypher.PathValue;
-import dev.hedgerow.cypher.PointValue;
 import dev.hedgerow.cypher.RelationshipValue;
-import dev.hedgerow.cypher.VectorValue;
 import dev.hedgerow.cypher.procedure.Call;
 import dev.hedgerow.cypher.value.Properties;
 import dev.hedgerow.cypher.value.ValueFormat;
+import dev.hedgerow.kernel.PointValue;
+import dev.hedgerow.kernel.VectorValue;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;

@@ -5,13 +5,13 @@ import static dev.hedgerow.cypher.function.Arguments.text;
 
 import dev.hedgerow.cypher.NodeValue;
 import dev.hedgerow.cypher.PathValue;
-import dev.hedgerow.cypher.PointValue;
 import dev.hedgerow.cypher.RelationshipValue;
-import dev.hedgerow.cypher.VectorValue;
 import dev.hedgerow.cypher.function.FunctionRegistry;
 import dev.hedgerow.cypher.value.Budget;
 import dev.hedgerow.cypher.value.Properties;
 import dev.hedgerow.cypher.value.ValueFormat;
+import dev.hedgerow.kernel.PointValue;
+import dev.hedgerow.kernel.VectorValue;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

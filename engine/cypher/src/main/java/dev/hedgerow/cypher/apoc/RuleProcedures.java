@@ -1,7 +1,6 @@
 package dev.hedgerow.cypher.apoc;
 
 import dev.hedgerow.cypher.GraphData;
-import dev.hedgerow.cypher.PointValue;
 import dev.hedgerow.cypher.SchemaRule;
 import dev.hedgerow.cypher.SchemaRule.Kind;
 import dev.hedgerow.cypher.procedure.Call;
@@ -10,6 +9,7 @@ import dev.hedgerow.cypher.procedure.Rules;
 import dev.hedgerow.cypher.value.ListValue;
 import dev.hedgerow.cypher.value.Reservation;
 import dev.hedgerow.cypher.value.ValueIds;
+import dev.hedgerow.kernel.PointValue;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;

@@ -3,13 +3,13 @@ package dev.hedgerow.cypher.apoc;
 import static dev.hedgerow.cypher.function.Arguments.list;
 import static dev.hedgerow.cypher.function.Arguments.text;
 
-import dev.hedgerow.cypher.DurationValue;
-import dev.hedgerow.cypher.PointValue;
 import dev.hedgerow.cypher.ValueTypes;
 import dev.hedgerow.cypher.ast.Keywords;
 import dev.hedgerow.cypher.procedure.Call;
 import dev.hedgerow.cypher.procedure.Rules;
 import dev.hedgerow.cypher.value.ValueFormat;
+import dev.hedgerow.kernel.DurationValue;
+import dev.hedgerow.kernel.PointValue;
 import java.math.BigDecimal;
 import java.time.temporal.Temporal;
 import java.util.Collection;

@@ -1,18 +1,18 @@
 package dev.hedgerow.cypher.execution;
 
-import dev.hedgerow.cypher.DurationValue;
 import dev.hedgerow.cypher.EntityReader;
 import dev.hedgerow.cypher.NodeValue;
 import dev.hedgerow.cypher.PathValue;
-import dev.hedgerow.cypher.PointValue;
 import dev.hedgerow.cypher.RelationshipValue;
 import dev.hedgerow.cypher.ValueSizes;
-import dev.hedgerow.cypher.VectorValue;
 import dev.hedgerow.cypher.value.ListValue;
 import dev.hedgerow.cypher.value.MapValue;
 import dev.hedgerow.cypher.value.RangeList;
 import dev.hedgerow.cypher.value.Reservation;
+import dev.hedgerow.kernel.DurationValue;
 import dev.hedgerow.kernel.FloatList;
+import dev.hedgerow.kernel.PointValue;
+import dev.hedgerow.kernel.VectorValue;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

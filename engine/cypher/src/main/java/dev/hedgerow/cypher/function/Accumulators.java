@@ -1,7 +1,6 @@
 package dev.hedgerow.cypher.function;
 
 import dev.hedgerow.cypher.CypherError;
-import dev.hedgerow.cypher.DurationValue;
 import dev.hedgerow.cypher.ValueSizes;
 import dev.hedgerow.cypher.apoc.ApocAggregates;
 import dev.hedgerow.cypher.ast.BinaryOperator;
@@ -13,6 +12,7 @@ import dev.hedgerow.cypher.value.ListValue;
 import dev.hedgerow.cypher.value.NumberOperations;
 import dev.hedgerow.cypher.value.Reservation;
 import dev.hedgerow.cypher.value.ValueFormat;
+import dev.hedgerow.kernel.DurationValue;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,13 +4,13 @@ import static dev.hedgerow.cypher.function.Arguments.list;
 import static dev.hedgerow.cypher.function.Arguments.refusalValue;
 
 import dev.hedgerow.cypher.CypherError;
-import dev.hedgerow.cypher.DurationValue;
-import dev.hedgerow.cypher.PointValue;
-import dev.hedgerow.cypher.VectorValue;
 import dev.hedgerow.cypher.ast.Keywords;
 import dev.hedgerow.cypher.value.ListValue;
 import dev.hedgerow.cypher.value.ValueFormat;
+import dev.hedgerow.kernel.DurationValue;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.PointValue;
+import dev.hedgerow.kernel.VectorValue;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;

@@ -6,7 +6,6 @@ import static dev.hedgerow.cypher.function.Arguments.refusal;
 
 import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.PathValue;
-import dev.hedgerow.cypher.VectorValue;
 import dev.hedgerow.cypher.value.Budget;
 import dev.hedgerow.cypher.value.Comparisons;
 import dev.hedgerow.cypher.value.GroupKey;
@@ -15,6 +14,7 @@ import dev.hedgerow.cypher.value.Lists;
 import dev.hedgerow.cypher.value.RangeList;
 import dev.hedgerow.cypher.value.ValueFormat;
 import dev.hedgerow.kernel.ValueMap;
+import dev.hedgerow.kernel.VectorValue;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;

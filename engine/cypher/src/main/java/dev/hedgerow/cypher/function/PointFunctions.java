@@ -1,7 +1,7 @@
 package dev.hedgerow.cypher.function;
 
-import dev.hedgerow.cypher.PointValue;
 import dev.hedgerow.cypher.value.Points;
+import dev.hedgerow.kernel.PointValue;
 
 /** Functions of points. */
 final class PointFunctions {

@@ -4,7 +4,6 @@ import static dev.hedgerow.cypher.function.Arguments.integer;
 import static dev.hedgerow.cypher.function.Arguments.refusal;
 import static dev.hedgerow.cypher.function.Arguments.text;
 
-import dev.hedgerow.cypher.DurationValue;
 import dev.hedgerow.cypher.temporal.Durations;
 import dev.hedgerow.cypher.temporal.TemporalFields;
 import dev.hedgerow.cypher.temporal.TemporalParser;
@@ -12,6 +11,7 @@ import dev.hedgerow.cypher.temporal.TemporalPatterns;
 import dev.hedgerow.cypher.temporal.TemporalType;
 import dev.hedgerow.cypher.temporal.Truncation;
 import dev.hedgerow.cypher.value.ValueFormat;
+import dev.hedgerow.kernel.DurationValue;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.temporal.Temporal;

@@ -1,8 +1,8 @@
 package dev.hedgerow.cypher.function;
 
 import dev.hedgerow.cypher.CypherError;
-import dev.hedgerow.cypher.VectorValue;
 import dev.hedgerow.cypher.value.Lists;
+import dev.hedgerow.kernel.VectorValue;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

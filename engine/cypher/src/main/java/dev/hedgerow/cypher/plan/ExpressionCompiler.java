@@ -354,7 +354,7 @@ final class ExpressionCompiler {
         return switch (value) {
             case null -> null;
             case Number number -> negative ? NumberOperations.negate(number) : number;
-            case dev.hedgerow.cypher.DurationValue duration ->
+            case dev.hedgerow.kernel.DurationValue duration ->
                     negative ? duration.negated() : duration;
             default ->
                     throw CypherError.INVALID_ARGUMENT_TYPE.of(

@@ -9,7 +9,7 @@ import dev.hedgerow.cypher.value.Budget;
 import dev.hedgerow.cypher.value.Operators;
 import dev.hedgerow.cypher.value.Reservation;
 import dev.hedgerow.cypher.value.ValueIds;
-import dev.hedgerow.kernel.ByteArray;
+import dev.hedgerow.kernel.Blob;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -99,7 +99,7 @@ public record ListMembership(
         ValueIds members = searched.members(elements);
         if (members != null
                 && isHashable(wanted)
-                && !(searched.hasList && wanted instanceof ByteArray)) {
+                && !(searched.hasList && wanted instanceof Blob)) {
             return members.find(wanted) >= 0
                     ? (Boolean) true
                     : searched.hasNull ? null : (Boolean) false;

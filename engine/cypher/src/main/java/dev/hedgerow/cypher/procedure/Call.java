@@ -17,7 +17,7 @@ import dev.hedgerow.cypher.value.Properties;
 import dev.hedgerow.cypher.value.RangeList;
 import dev.hedgerow.cypher.value.Reservation;
 import dev.hedgerow.cypher.value.ValueFormat;
-import dev.hedgerow.kernel.ByteArray;
+import dev.hedgerow.kernel.Blob;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -174,7 +174,7 @@ public final class Call {
     public List<?> list(int index) {
         return value(index) == null
                 ? List.of()
-                : value(index) instanceof ByteArray array
+                : value(index) instanceof Blob array
                         ? Lists.elements(array)
                         : get(List.class, index);
     }

@@ -1,9 +1,9 @@
 package dev.hedgerow.cypher.procedure;
 
 import dev.hedgerow.cypher.Dbms;
-import dev.hedgerow.cypher.DurationValue;
 import dev.hedgerow.cypher.ast.Keywords;
 import dev.hedgerow.cypher.procedure.ShowProcedures.Table;
+import dev.hedgerow.kernel.DurationValue;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.hedgerow.cypher.procedure;
 
 import dev.hedgerow.cypher.Embedder;
-import dev.hedgerow.cypher.VectorValue;
+import dev.hedgerow.kernel.VectorValue;
 import java.util.Optional;
 
 /** {@code hedgerow.embed}: the vector of a search text. */

@@ -6,9 +6,10 @@ import dev.hedgerow.cypher.NodeValue;
 import dev.hedgerow.cypher.RelationshipValue;
 import dev.hedgerow.cypher.SchemaRule;
 import dev.hedgerow.cypher.SchemaRule.Kind;
-import dev.hedgerow.cypher.VectorValue;
+import dev.hedgerow.cypher.ValueTypes;
 import dev.hedgerow.cypher.value.ValueFormat;
 import dev.hedgerow.kernel.ValueMap;
+import dev.hedgerow.kernel.VectorValue;
 import dev.hedgerow.search.IndexDefinition;
 import dev.hedgerow.search.IndexOptions;
 import dev.hedgerow.search.Population;
@@ -240,7 +241,7 @@ record SearchTarget(Call call, IndexDefinition index, List<String> properties) {
                 value instanceof VectorValue vector
                         ? vector.dimensions()
                         : value instanceof List<?> list ? list.size() : 0;
-        float[] vector = size > DIMENSIONS_MAX ? null : VectorValue.coordinates(value);
+        float[] vector = size > DIMENSIONS_MAX ? null : ValueTypes.coordinates(value);
         if (vector == null) {
             throw CypherError.INVALID_ARGUMENT_VALUE.of(
                     "A vector search needs a vector or a list of numbers, not %s. Use hedgerow.embed to turn a string into a vector."

@@ -1,9 +1,9 @@
 package dev.hedgerow.cypher.procedure;
 
 import dev.hedgerow.cypher.RelationshipValue;
-import dev.hedgerow.cypher.VectorValue;
 import dev.hedgerow.cypher.update.PropertyMaps;
 import dev.hedgerow.cypher.value.Names;
+import dev.hedgerow.kernel.VectorValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

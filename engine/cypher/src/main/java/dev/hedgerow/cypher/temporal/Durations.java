@@ -1,8 +1,8 @@
 package dev.hedgerow.cypher.temporal;
 
 import dev.hedgerow.cypher.CypherError;
-import dev.hedgerow.cypher.DurationValue;
 import dev.hedgerow.cypher.value.NumberOperations;
+import dev.hedgerow.kernel.DurationValue;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.DateTimeException;

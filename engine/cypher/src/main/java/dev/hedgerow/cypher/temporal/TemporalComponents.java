@@ -1,8 +1,8 @@
 package dev.hedgerow.cypher.temporal;
 
 import dev.hedgerow.cypher.CypherError;
-import dev.hedgerow.cypher.DurationValue;
 import dev.hedgerow.cypher.ast.Keywords;
+import dev.hedgerow.kernel.DurationValue;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.OffsetTime;

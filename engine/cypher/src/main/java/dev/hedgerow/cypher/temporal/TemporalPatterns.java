@@ -1,6 +1,6 @@
 package dev.hedgerow.cypher.temporal;
 
-import dev.hedgerow.cypher.DurationValue;
+import dev.hedgerow.kernel.DurationValue;
 import java.text.NumberFormat;
 import java.text.ParsePosition;
 import java.time.DateTimeException;

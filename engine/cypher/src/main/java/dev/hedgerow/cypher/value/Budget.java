@@ -4,13 +4,13 @@ import dev.hedgerow.cypher.Cancellation;
 import dev.hedgerow.cypher.PathValue;
 import dev.hedgerow.cypher.SpillSpace;
 import dev.hedgerow.cypher.ValueSizes;
-import dev.hedgerow.cypher.VectorValue;
-import dev.hedgerow.kernel.ByteArray;
+import dev.hedgerow.kernel.Blob;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
+import dev.hedgerow.kernel.VectorValue;
 import java.math.BigDecimal;
 import java.util.Collection;
 import java.util.Map;
@@ -173,7 +173,7 @@ public final class Budget {
             step((long) number.precision() * number.precision() / 256);
         } else if (value instanceof Collection<?>
                 || value instanceof Map<?, ?>
-                || value instanceof ByteArray
+                || value instanceof Blob
                 || value instanceof VectorValue
                 || value instanceof PathValue) {
             step(1 + (ValueSizes.of(value) >>> 5));

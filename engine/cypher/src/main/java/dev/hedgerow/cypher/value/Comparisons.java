@@ -1,12 +1,12 @@
 package dev.hedgerow.cypher.value;
 
-import dev.hedgerow.cypher.DurationValue;
 import dev.hedgerow.cypher.NodeValue;
 import dev.hedgerow.cypher.PathValue;
-import dev.hedgerow.cypher.PointValue;
 import dev.hedgerow.cypher.RelationshipValue;
 import dev.hedgerow.cypher.ast.ComparisonOperator;
-import dev.hedgerow.kernel.ByteArray;
+import dev.hedgerow.kernel.Blob;
+import dev.hedgerow.kernel.DurationValue;
+import dev.hedgerow.kernel.PointValue;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
@@ -51,7 +51,7 @@ public final class Comparisons {
                             first.keySet().stream().<@Nullable Object>map(second::get).iterator())
                     : (Boolean) false;
         }
-        if (left instanceof ByteArray != right instanceof ByteArray) {
+        if (left instanceof Blob != right instanceof Blob) {
             return (Lists.view(left) instanceof List<?> first
                             && Lists.view(right) instanceof List<?> second)
                     ? equal(first, second)
@@ -195,9 +195,9 @@ public final class Comparisons {
             case NodeValue first -> Long.compare(first.number(), ((NodeValue) right).number());
             case RelationshipValue first ->
                     Long.compare(first.number(), ((RelationshipValue) right).number());
-            case ByteArray first when right instanceof ByteArray second ->
+            case Blob first when right instanceof Blob second ->
                     Arrays.compare(first.bytes(), second.bytes());
-            case List<?> _, ByteArray _ -> lists(Lists.elements(left), Lists.elements(right));
+            case List<?> _, Blob _ -> lists(Lists.elements(left), Lists.elements(right));
             case Map<?, ?> first -> maps(first, (Map<?, ?>) right);
             case PathValue first -> lists(elements(first), elements((PathValue) right));
             case PointValue first -> points(first, (PointValue) right);
@@ -214,7 +214,7 @@ public final class Comparisons {
             case Map<?, ?> _ -> 0;
             case NodeValue _ -> 1;
             case RelationshipValue _ -> 2;
-            case List<?> _, ByteArray _ -> 3;
+            case List<?> _, Blob _ -> 3;
             case PathValue _ -> 4;
             case PointValue _ -> 5;
             case ZonedDateTime _ -> 6;

@@ -2,7 +2,7 @@ package dev.hedgerow.cypher.value;
 
 import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.ValueTypes;
-import dev.hedgerow.cypher.VectorValue;
+import dev.hedgerow.kernel.VectorValue;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;

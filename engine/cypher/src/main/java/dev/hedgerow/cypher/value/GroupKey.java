@@ -1,6 +1,6 @@
 package dev.hedgerow.cypher.value;
 
-import dev.hedgerow.kernel.ByteArray;
+import dev.hedgerow.kernel.Blob;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +44,7 @@ public final class GroupKey {
                 }
                 yield keys;
             }
-            case ByteArray array -> {
+            case Blob array -> {
                 budget.visit(array);
                 yield Lists.elements(array);
             }

@@ -1,6 +1,6 @@
 package dev.hedgerow.cypher.value;
 
-import dev.hedgerow.kernel.ByteArray;
+import dev.hedgerow.kernel.Blob;
 import dev.hedgerow.kernel.HeapSize;
 import java.util.AbstractList;
 import java.util.List;
@@ -16,7 +16,7 @@ public final class Lists {
 
     /** A byte array as a list, without a copy; any other value as it is. */
     public static @Nullable Object view(@Nullable Object value) {
-        return value instanceof ByteArray array ? new ByteList(array) : value;
+        return value instanceof Blob array ? new ByteList(array) : value;
     }
 
     /** The elements that an operator iterates over. */
@@ -26,9 +26,9 @@ public final class Lists {
 
     private static final class ByteList extends AbstractList<Long>
             implements RandomAccess, HeapSize {
-        private final ByteArray array;
+        private final Blob array;
 
-        ByteList(ByteArray array) {
+        ByteList(Blob array) {
             this.array = array;
         }
 

@@ -1,10 +1,10 @@
 package dev.hedgerow.cypher.value;
 
 import dev.hedgerow.cypher.CypherError;
-import dev.hedgerow.cypher.DurationValue;
-import dev.hedgerow.cypher.PointValue;
 import dev.hedgerow.cypher.ast.BinaryOperator;
 import dev.hedgerow.cypher.temporal.Durations;
+import dev.hedgerow.kernel.DurationValue;
+import dev.hedgerow.kernel.PointValue;
 import java.time.temporal.Temporal;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package dev.hedgerow.cypher.value;
 
 import dev.hedgerow.cypher.CypherError;
-import dev.hedgerow.cypher.PointValue;
 import dev.hedgerow.cypher.ast.Keywords;
+import dev.hedgerow.kernel.PointValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -43,14 +43,11 @@ public final class Points {
         return point;
     }
 
-    /** See {@link PointValue#checked}. */
+    /** See {@link dev.hedgerow.cypher.ValueTypes#point}. */
     public static PointValue checked(int srid, List<Double> given) {
         var coordinates = new ArrayList<>(given);
         var point = new PointValue(srid, coordinates);
-        if (!Objects.equals(SRIDS.get(point.crs()), srid)
-                || given.size() < 2
-                || given.size() > 3
-                || !given.stream().allMatch(Double::isFinite)) {
+        if (!point.matchesSrid() || !given.stream().allMatch(Double::isFinite)) {
             throw invalid(
                     "the coordinates must be finite and match the SRID: 2 numbers for 4326 or 7203, and 3 for 4979 or 9157.");
         }

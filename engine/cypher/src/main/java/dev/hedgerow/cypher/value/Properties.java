@@ -1,11 +1,11 @@
 package dev.hedgerow.cypher.value;
 
 import dev.hedgerow.cypher.CypherError;
-import dev.hedgerow.cypher.DurationValue;
 import dev.hedgerow.cypher.NodeValue;
-import dev.hedgerow.cypher.PointValue;
 import dev.hedgerow.cypher.RelationshipValue;
 import dev.hedgerow.cypher.temporal.TemporalComponents;
+import dev.hedgerow.kernel.DurationValue;
+import dev.hedgerow.kernel.PointValue;
 import java.time.temporal.Temporal;
 import java.util.List;
 import java.util.Map;

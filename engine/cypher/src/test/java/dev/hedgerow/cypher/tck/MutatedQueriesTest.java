@@ -3,16 +3,16 @@ package dev.hedgerow.cypher.tck;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.cypher.Cypher;
-import dev.hedgerow.cypher.DurationValue;
 import dev.hedgerow.cypher.MemoryGraph;
 import dev.hedgerow.cypher.PreparedQuery;
 import dev.hedgerow.cypher.QueryLimits;
-import dev.hedgerow.cypher.VectorValue;
 import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.Seeds;
+import dev.hedgerow.kernel.DurationValue;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.VectorValue;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.Duration;

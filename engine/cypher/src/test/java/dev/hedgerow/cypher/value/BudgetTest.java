@@ -3,7 +3,7 @@ package dev.hedgerow.cypher.value;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hedgerow.cypher.Cancellation;
-import dev.hedgerow.kernel.ByteArray;
+import dev.hedgerow.kernel.Blob;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.ResourceAccount;
@@ -11,20 +11,6 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 final class BudgetTest {
-    private static final class Megabyte implements ByteArray {
-        private final byte[] bytes = new byte[1 << 20];
-
-        @Override
-        public byte[] bytes() {
-            return bytes;
-        }
-
-        @Override
-        public long heapBytes() {
-            return bytes.length;
-        }
-    }
-
     @Test
     void visitOfALargeByteArrayNoticesACancellation() {
         Clock clock = Environment.system().clock();
@@ -38,6 +24,7 @@ final class BudgetTest {
                         ResourceAccount.UNLIMITED);
         cancellation.request();
 
-        assertThatThrownBy(() -> budget.visit(new Megabyte())).hasMessageContaining("cancelled");
+        assertThatThrownBy(() -> budget.visit(new Blob(new byte[1 << 20])))
+                .hasMessageContaining("cancelled");
     }
 }

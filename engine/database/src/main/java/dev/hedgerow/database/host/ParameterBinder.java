@@ -5,6 +5,7 @@ import dev.hedgerow.database.host.SavedQuery.Parameters;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.SpellingSuggester;
+import dev.hedgerow.kernel.TaggedJson;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.query.QueryParameters;
 import dev.hedgerow.schema.Property;
@@ -126,7 +127,7 @@ public final class ParameterBinder {
     private static boolean hasTag(@Nullable Object json) {
         return switch (json) {
             case Map<?, ?> map ->
-                    QueryParameters.isTagged(map)
+                    TaggedJson.isTagged(map)
                             || map.values().stream().anyMatch(ParameterBinder::hasTag);
             case List<?> list -> list.stream().anyMatch(ParameterBinder::hasTag);
             case null, default -> false;

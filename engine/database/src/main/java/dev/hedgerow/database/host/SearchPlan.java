@@ -1,11 +1,11 @@
 package dev.hedgerow.database.host;
 
 import dev.hedgerow.columns.GraphVersion;
-import dev.hedgerow.cypher.VectorValue;
 import dev.hedgerow.database.host.RowSearch.RankRequest;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
+import dev.hedgerow.kernel.VectorValue;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.LabelRule;
 import dev.hedgerow.schema.NodeType;

@@ -10,8 +10,8 @@ import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.StoppableAccount;
+import dev.hedgerow.kernel.VectorValue;
 import dev.hedgerow.operations.Progress;
-import dev.hedgerow.schema.Vector;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -146,7 +146,7 @@ final class EmbeddingRun {
     private void store(
             MissingVectors property, Model model, List<String> texts, List<float[]> vectors) {
         int dimensions = property.property().dimensions();
-        var byText = new LinkedHashMap<String, Vector>();
+        var byText = new LinkedHashMap<String, VectorValue>();
         for (int i = 0; i < texts.size(); i++) {
             if (dimensions != 0 && vectors.get(i).length != dimensions) {
                 throw HedgerowException.of(
@@ -159,7 +159,7 @@ final class EmbeddingRun {
                                         model.name(),
                                         vectors.get(i).length));
             }
-            byText.put(texts.get(i), new Vector(vectors.get(i)));
+            byText.put(texts.get(i), new VectorValue(vectors.get(i)));
         }
         context.graphs().storeVectors(graph.id(), version.epoch(), model.id(), byText);
         embedded += texts.size();

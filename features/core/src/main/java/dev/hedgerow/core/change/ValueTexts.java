@@ -8,9 +8,9 @@ import com.github.difflib.patch.DeltaType;
 import dev.hedgerow.api.ChangeView.Span;
 import dev.hedgerow.api.WordDiff;
 import dev.hedgerow.kernel.FloatList;
+import dev.hedgerow.kernel.VectorValue;
 import dev.hedgerow.schema.Json;
 import dev.hedgerow.schema.Values;
-import dev.hedgerow.schema.Vector;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZonedDateTime;
@@ -136,7 +136,7 @@ public final class ValueTexts {
 
     public static Optional<double[]> vector(@Nullable Object value) {
         return switch (value) {
-            case Vector(float[] components) when components.length > NUMBERS_MAX ->
+            case VectorValue(float[] components, _) when components.length > NUMBERS_MAX ->
                     Optional.of(doubles(new FloatList(components)));
             case List<?> list
                     when list.size() > NUMBERS_MAX

@@ -9,22 +9,16 @@ import dev.hedgerow.core.change.ChangedRow;
 import dev.hedgerow.core.route.Call;
 import dev.hedgerow.core.route.LineSink;
 import dev.hedgerow.core.route.Parameters;
-import dev.hedgerow.cypher.DurationValue;
 import dev.hedgerow.cypher.NodeValue;
 import dev.hedgerow.cypher.PathValue;
-import dev.hedgerow.cypher.PointValue;
 import dev.hedgerow.cypher.RelationshipValue;
-import dev.hedgerow.cypher.ValueTypes;
-import dev.hedgerow.cypher.VectorValue;
+import dev.hedgerow.kernel.DurationValue;
 import dev.hedgerow.kernel.PackedColumn;
-import dev.hedgerow.query.QueryParameters;
+import dev.hedgerow.kernel.PointValue;
+import dev.hedgerow.kernel.TaggedJson;
+import dev.hedgerow.kernel.VectorValue;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Values;
-import java.math.BigDecimal;
-import java.time.LocalDate;
-import java.time.LocalDateTime;
-import java.time.LocalTime;
-import java.time.OffsetTime;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.temporal.Temporal;
@@ -43,15 +37,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Converts the values of a query result to JSON. A node shows its key, and a relationship the keys
  * of its ends.
  *
- * <p>In the typed form, a value that JSON does not have is an object with one name, which begins
- * with {@code $}. Parameters of queries have the same form. Not thread-safe.
+ * <p>The typed form has {@link TaggedJson}. Not thread-safe.
  */
 public final class CellViews {
     private static final int BATCH_ROWS = 8_192;
@@ -168,17 +160,8 @@ public final class CellViews {
                     case NodeValue _ -> "$node";
                     case RelationshipValue _ -> "$edge";
                     case PathValue _ -> "$path";
-                    case LocalDate _ -> "$date";
-                    case LocalTime _ -> "$localtime";
-                    case OffsetTime _ -> "$time";
-                    case LocalDateTime _ -> "$localdatetime";
-                    case ZonedDateTime _ -> "$datetime";
-                    case DurationValue _ -> "$duration";
-                    case PointValue _ -> "$point";
-                    case BigDecimal _ -> "$decimal";
-                    case Double number when !Double.isFinite(number) -> "$float";
-                    case Map<?, ?> map when QueryParameters.isTagged(map) -> "$map";
-                    case null, default -> ValueTypes.name(cell).equals("BYTES") ? "$bytes" : "";
+                    case Map<?, ?> map when TaggedJson.isTagged(map) -> "$map";
+                    case null, default -> TaggedJson.tag(cell);
                 };
         return type.isEmpty() ? plain : Collections.singletonMap(type, plain);
     }
@@ -194,10 +177,7 @@ public final class CellViews {
                     when (form.typed() ? time.getZone() : time.getOffset())
                             .equals(ZoneOffset.UTC) ->
                     time.toInstant().toString();
-            case Temporal _, DurationValue _ -> cell.toString();
-            case PointValue point ->
-                    Stream.<Object>concat(Stream.of(point.srid()), point.coordinates().stream())
-                            .toList();
+            case Temporal _, DurationValue _, PointValue _ -> TaggedJson.content(cell);
             case VectorValue vector -> computed(vector.dimensions(), vector::get);
             case Double number when !Double.isFinite(number) -> number.toString();
             case List<?> list -> cells(list);

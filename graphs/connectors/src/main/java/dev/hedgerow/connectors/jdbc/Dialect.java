@@ -1,6 +1,6 @@
 package dev.hedgerow.connectors.jdbc;
 
-import dev.hedgerow.schema.Blob;
+import dev.hedgerow.kernel.Blob;
 import dev.hedgerow.schema.ValueType;
 import java.sql.Connection;
 import java.sql.PreparedStatement;

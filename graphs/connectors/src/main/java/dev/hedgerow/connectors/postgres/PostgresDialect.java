@@ -4,7 +4,7 @@ import dev.hedgerow.connectors.JsonCells;
 import dev.hedgerow.connectors.jdbc.Dialect;
 import dev.hedgerow.connectors.jdbc.SqlSession;
 import dev.hedgerow.files.JsonTree;
-import dev.hedgerow.schema.Blob;
+import dev.hedgerow.kernel.Blob;
 import dev.hedgerow.schema.ValueType;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

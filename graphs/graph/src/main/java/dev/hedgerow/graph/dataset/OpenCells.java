@@ -6,6 +6,7 @@ import dev.hedgerow.files.RowBatch;
 import dev.hedgerow.files.SourceLocation;
 import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.graph.storage.Violations;
+import dev.hedgerow.kernel.VectorValue;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.Json;
@@ -16,7 +17,6 @@ import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.TextValues;
 import dev.hedgerow.schema.ValueType;
 import dev.hedgerow.schema.Values;
-import dev.hedgerow.schema.Vector;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.HashMap;
@@ -84,7 +84,7 @@ record OpenCells(TypeRowCodec nodes, Violations violations) {
                     ? null
                     : switch (Values.typed(property, raw, "")) {
                         // A vector would round the numbers to 32 bits.
-                        case Values.Typed(Vector _) ->
+                        case Values.Typed(VectorValue _) ->
                                 OpenValues.ofCell(
                                         raw instanceof String text
                                                 ? TextValues.guessed(text)

@@ -4,7 +4,7 @@ import dev.hedgerow.graph.Branch;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.schema.Vector;
+import dev.hedgerow.kernel.VectorValue;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
@@ -82,7 +82,7 @@ public final class StoredVectors {
      *
      * @param dimensions 0 for any
      */
-    public static Optional<Vector> find(
+    public static Optional<VectorValue> find(
             Reader reader, GraphId graph, String model, String text, int dimensions) {
         byte[] stored =
                 reader.get(vector(graph, model, text)).map(Reader.Entry::value).orElse(null);
@@ -99,7 +99,7 @@ public final class StoredVectors {
                 return Optional.empty();
             }
         }
-        return Optional.of(new Vector(components));
+        return Optional.of(new VectorValue(components));
     }
 
     /** Accepts at least the hash codes of all texts that got a vector after a generation. */
@@ -123,7 +123,11 @@ public final class StoredVectors {
 
     /** See {@code Graphs.storeVectors}. */
     public static void store(
-            Transaction tx, GraphId graph, long epoch, String model, Map<String, Vector> byText) {
+            Transaction tx,
+            GraphId graph,
+            long epoch,
+            String model,
+            Map<String, VectorValue> byText) {
         // fails for a deleted graph, whose keys nothing would remove again
         var _ = BranchRecord.read(tx, graph, Branch.MAIN);
         if (ErasedRows.epoch(tx, graph) != epoch) {

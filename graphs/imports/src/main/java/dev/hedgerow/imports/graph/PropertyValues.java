@@ -3,6 +3,7 @@ package dev.hedgerow.imports.graph;
 import dev.hedgerow.files.RealList;
 import dev.hedgerow.files.RowWriter;
 import dev.hedgerow.kernel.FloatList;
+import dev.hedgerow.kernel.PointValue;
 import dev.hedgerow.schema.OpenValues;
 import dev.hedgerow.schema.TextValues;
 import java.math.BigDecimal;
@@ -72,7 +73,7 @@ final class PropertyValues {
                         .toList();
         return srid == null || map.size() > 4 || coordinates.size() != (crs.endsWith("3d") ? 3 : 2)
                 ? map
-                : new OpenValues.Point(srid, coordinates);
+                : new PointValue(srid, coordinates);
     }
 
     /** The values of a repeated attribute. Those of several types become strings. */

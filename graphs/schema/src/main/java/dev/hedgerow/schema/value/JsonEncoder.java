@@ -1,10 +1,12 @@
 package dev.hedgerow.schema.value;
 
 import dev.hedgerow.files.JsonTree;
-import dev.hedgerow.schema.Blob;
+import dev.hedgerow.kernel.Blob;
+import dev.hedgerow.kernel.DurationValue;
+import dev.hedgerow.kernel.PointValue;
+import dev.hedgerow.kernel.VectorValue;
 import dev.hedgerow.schema.Json;
 import dev.hedgerow.schema.OpenValues;
-import dev.hedgerow.schema.Vector;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.Instant;
@@ -40,13 +42,13 @@ public final class JsonEncoder {
             case UUID uuid -> uuid.toString();
             case Json(String text) -> JsonTree.parse(text).orElseThrow().root();
             case Blob(byte[] bytes) -> Base64.getEncoder().encodeToString(bytes);
-            case Vector(float[] components) -> components(components);
+            case VectorValue(float[] components, _) -> components(components);
             case List<?> list -> {
                 List<@Nullable Object> plain = new ArrayList<>(list.size());
                 list.forEach(element -> plain.add(of(element, safe)));
                 yield plain;
             }
-            case OpenValues.ByName properties -> TaggedJson.write(properties, safe);
+            case OpenValues.ByName properties -> OpenJson.write(properties, safe);
             case Map<?, ?> map -> {
                 var plain = new LinkedHashMap<String, @Nullable Object>();
                 map.forEach((name, member) -> plain.put(String.valueOf(name), of(member, safe)));
@@ -56,9 +58,9 @@ public final class JsonEncoder {
                     OffsetTime _,
                     LocalDateTime _,
                     ZonedDateTime _,
-                    OpenValues.Period _,
-                    OpenValues.Point _ ->
-                    TaggedJson.write(value, safe);
+                    DurationValue _,
+                    PointValue _ ->
+                    OpenJson.write(value, safe);
             default ->
                     throw new IllegalArgumentException(
                             "Internal error, report it as a bug: cannot write JSON for a value of "

@@ -1,10 +1,12 @@
 package dev.hedgerow.schema.value;
 
+import dev.hedgerow.kernel.Blob;
+import dev.hedgerow.kernel.DurationValue;
 import dev.hedgerow.kernel.FloatList;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.schema.Blob;
+import dev.hedgerow.kernel.PointValue;
+import dev.hedgerow.kernel.VectorValue;
 import dev.hedgerow.schema.OpenValues;
-import dev.hedgerow.schema.Vector;
 import dev.hedgerow.store.Tuple;
 import java.nio.ByteBuffer;
 import java.time.Instant;
@@ -83,12 +85,13 @@ final class OpenCodec {
                             time.toEpochSecond(),
                             time.getNano(),
                             time.getZone().getId());
-            case OpenValues.Period(long months, long days, long seconds, int nanoseconds) ->
+            case DurationValue(long months, long days, long seconds, int nanoseconds) ->
                     Tuple.of(DURATION, months, days, seconds, nanoseconds);
-            case OpenValues.Point(int srid, List<Double> coordinates) ->
+            case PointValue(int srid, List<Double> coordinates) ->
                     Tuple.of(POINT, srid, Tuple.ofAll(coordinates));
             case Blob(byte[] bytes) -> Tuple.of(BYTES, bytes);
-            case Vector(float[] components) -> Tuple.of(VECTOR, TupleConverter.bytes(components));
+            case VectorValue(float[] components, _) ->
+                    Tuple.of(VECTOR, TupleConverter.bytes(components));
             default ->
                     throw new IllegalArgumentException(
                             "Internal error, report it as a bug: cannot store a value of "
@@ -122,19 +125,19 @@ final class OpenCodec {
                     Instant.ofEpochSecond(tagged.number(1), tagged.number(2))
                             .atZone(ZoneId.of(tagged.string(3)));
             case DURATION ->
-                    new OpenValues.Period(
+                    new DurationValue(
                             tagged.number(1),
                             tagged.number(2),
                             tagged.number(3),
                             (int) tagged.number(4));
             case POINT ->
-                    new OpenValues.Point(
+                    new PointValue(
                             (int) tagged.number(1),
                             tagged.tuple(2).elements().stream()
                                     .map(each -> (Double) Objects.requireNonNull(each))
                                     .toList());
             case BYTES -> new Blob(tagged.bytes(1));
-            case VECTOR -> new Vector(TupleConverter.floats(tagged.bytes(1)));
+            case VECTOR -> new VectorValue(TupleConverter.floats(tagged.bytes(1)));
             default ->
                     throw HedgerowException.corrupt(
                             "A stored value is corrupt: it has the unknown tag "

@@ -1,8 +1,8 @@
 package dev.hedgerow.schema.value;
 
 import dev.hedgerow.files.JsonTree;
+import dev.hedgerow.kernel.Blob;
 import dev.hedgerow.kernel.SpellingSuggester;
-import dev.hedgerow.schema.Blob;
 import dev.hedgerow.schema.Json;
 import dev.hedgerow.schema.ValueType;
 import java.util.Base64;

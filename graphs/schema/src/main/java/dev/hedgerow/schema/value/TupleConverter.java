@@ -1,12 +1,12 @@
 package dev.hedgerow.schema.value;
 
+import dev.hedgerow.kernel.Blob;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.schema.Blob;
+import dev.hedgerow.kernel.VectorValue;
 import dev.hedgerow.schema.Json;
 import dev.hedgerow.schema.OpenValues;
 import dev.hedgerow.schema.ValueType;
 import dev.hedgerow.schema.ValueType.Scalar;
-import dev.hedgerow.schema.Vector;
 import dev.hedgerow.store.Tuple;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -34,7 +34,7 @@ public final class TupleConverter {
                     instant.getEpochSecond() * MICROS + instant.getNano() / NANOS_PER_MICRO;
             case Json(String text) -> text;
             case Blob(byte[] bytes) -> bytes;
-            case Vector(float[] components) -> bytes(components);
+            case VectorValue(float[] components, _) -> bytes(components);
             case List<?> list -> Tuple.ofAll(list.stream().map(TupleConverter::element).toList());
             case OpenValues.ByName properties -> OpenCodec.encode(properties.decoded());
             default -> value;
@@ -56,7 +56,7 @@ public final class TupleConverter {
                 case Scalar.DATE_TIME -> instant((Long) element);
                 case Scalar.JSON -> new Json((String) element);
                 case Scalar.BLOB -> new Blob((byte[]) element);
-                case ValueType.VectorOf _ -> new Vector(floats((byte[]) element));
+                case ValueType.VectorOf _ -> new VectorValue(floats((byte[]) element));
                 case ValueType.ListOf(ValueType inner) -> list(inner, (Tuple) element);
                 case ValueType.OpenMap _ -> OpenCodec.decode((Tuple) element);
                 case Scalar _, ValueType.Enumeration _ -> element;

@@ -2,12 +2,12 @@ package dev.hedgerow.schema.value;
 
 import dev.hedgerow.files.JsonTree;
 import dev.hedgerow.files.RealList;
+import dev.hedgerow.kernel.VectorValue;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.ValueType;
 import dev.hedgerow.schema.ValueType.Scalar;
 import dev.hedgerow.schema.Values;
-import dev.hedgerow.schema.Vector;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -92,7 +92,7 @@ public final class ValueParser {
             case ValueType.Enumeration words -> TextParser.enumeration(raw, words);
             case ValueType.VectorOf vector -> vector(raw, vector.dimensions());
             case ValueType.ListOf list -> list(raw, list.element());
-            case ValueType.OpenMap _ -> TaggedJson.properties(raw);
+            case ValueType.OpenMap _ -> OpenJson.properties(raw);
         };
     }
 
@@ -143,7 +143,7 @@ public final class ValueParser {
      * Parses a vector. Its numbers are rounded, because embeddings have more digits than a float.
      */
     private static ParseResult vector(Object raw, int dimensions) {
-        if (raw instanceof Vector vector) {
+        if (raw instanceof VectorValue vector) {
             return vector.components().length == dimensions
                     ? new ParseResult.Good(vector)
                     : wrongSize(vector.components().length, dimensions);
@@ -163,7 +163,7 @@ public final class ValueParser {
                         "has a component that is not a finite float at index " + i);
             }
         }
-        return new ParseResult.Good(new Vector(components));
+        return new ParseResult.Good(new VectorValue(components));
     }
 
     private static float[] floats(List<?> elements) {

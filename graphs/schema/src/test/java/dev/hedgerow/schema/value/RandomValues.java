@@ -1,10 +1,10 @@
 package dev.hedgerow.schema.value;
 
-import dev.hedgerow.schema.Blob;
+import dev.hedgerow.kernel.Blob;
+import dev.hedgerow.kernel.VectorValue;
 import dev.hedgerow.schema.Json;
 import dev.hedgerow.schema.ValueType;
 import dev.hedgerow.schema.ValueType.Scalar;
-import dev.hedgerow.schema.Vector;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.Instant;
@@ -117,12 +117,12 @@ public final class RandomValues {
         return bytes;
     }
 
-    private Vector vector(int dimensions) {
+    private VectorValue vector(int dimensions) {
         var components = new float[dimensions];
         for (int i = 0; i < dimensions; i++) {
             components[i] = random.nextFloat() - 0.5f;
         }
-        return new Vector(components);
+        return new VectorValue(components);
     }
 
     private Json json() {

@@ -2,12 +2,12 @@ package dev.hedgerow.schema.value;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hedgerow.schema.Blob;
+import dev.hedgerow.kernel.Blob;
+import dev.hedgerow.kernel.VectorValue;
 import dev.hedgerow.schema.Json;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.schema.Values;
-import dev.hedgerow.schema.Vector;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.Instant;
@@ -247,7 +247,7 @@ class TypedValuesTest {
                 .contains("has the element 1, 'x', which is not an integer");
         assertThat(refusal("[I32]", Arrays.asList(1L, null))).contains("has null as element 1");
         assertThat(refusal("[I32]", "1,2")).contains("write it as a JSON array");
-        Vector vector = new Vector(new float[] {0.5f, 0.1f});
+        VectorValue vector = new VectorValue(new float[] {0.5f, 0.1f});
         assertThat(typed("Vector(2)", List.of(new BigDecimal("0.5"), 0.1))).isEqualTo(vector);
         assertThat(typed("Vector(2)", "[0.5, 0.1]")).isEqualTo(vector);
         assertThat(refusal("Vector(2)", List.of(1L))).contains("has 1 components; 2 are expected");
@@ -269,7 +269,8 @@ class TypedValuesTest {
         assertThat(Values.toJson(new Json("{\"a\":[1.0,9007199254740993]}"), true))
                 .isEqualTo(Map.of("a", List.of(new BigDecimal("1.0"), 9007199254740993L)));
         assertThat(Values.toJson(new Blob(new byte[] {0, -1}), false)).isEqualTo("AP8=");
-        assertThat(Values.toJson(new Vector(new float[] {0.1f}), false)).isEqualTo(List.of(0.1f));
+        assertThat(Values.toJson(new VectorValue(new float[] {0.1f}), false))
+                .isEqualTo(List.of(0.1f));
         assertThat(Values.toJson(List.of(LocalDate.of(1, 1, 1)), false))
                 .isEqualTo(List.of("0001-01-01"));
     }

@@ -1,11 +1,11 @@
 package dev.hedgerow.bolt.packstream;
 
-import dev.hedgerow.cypher.DurationValue;
-import dev.hedgerow.cypher.PointValue;
+import dev.hedgerow.kernel.Blob;
+import dev.hedgerow.kernel.DurationValue;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.FloatList;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.schema.Blob;
+import dev.hedgerow.kernel.PointValue;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

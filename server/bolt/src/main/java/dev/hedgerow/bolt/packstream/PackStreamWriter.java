@@ -1,12 +1,12 @@
 package dev.hedgerow.bolt.packstream;
 
-import dev.hedgerow.cypher.DurationValue;
 import dev.hedgerow.cypher.NodeValue;
 import dev.hedgerow.cypher.PathValue;
-import dev.hedgerow.cypher.PointValue;
 import dev.hedgerow.cypher.RelationshipValue;
-import dev.hedgerow.cypher.VectorValue;
-import dev.hedgerow.schema.Blob;
+import dev.hedgerow.kernel.Blob;
+import dev.hedgerow.kernel.DurationValue;
+import dev.hedgerow.kernel.PointValue;
+import dev.hedgerow.kernel.VectorValue;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,5 @@
-package dev.hedgerow.cypher;
+package dev.hedgerow.kernel;
 
-import dev.hedgerow.cypher.value.Points;
-import dev.hedgerow.kernel.TableHash;
 import java.util.List;
 
 /**
@@ -15,18 +13,18 @@ public record PointValue(int srid, List<Double> coordinates) implements TableHas
         coordinates = List.copyOf(coordinates);
     }
 
-    /**
-     * A point from a caller. Its longitude is wrapped to the range from -180 to 180.
-     *
-     * @throws dev.hedgerow.kernel.HedgerowException CYPHER_INVALID if there is no such point
-     */
-    public static PointValue checked(int srid, List<Double> coordinates) {
-        return Points.checked(srid, coordinates);
-    }
-
     /** Whether the coordinates are degrees of WGS 84, and perhaps a height in metres. */
     public boolean isGeographic() {
         return srid == 4326 || srid == 4979;
+    }
+
+    /** Whether the SRID is known, and has as many dimensions as there are coordinates. */
+    public boolean matchesSrid() {
+        return switch (srid) {
+            case 4326, 7203 -> coordinates.size() == 2;
+            case 4979, 9157 -> coordinates.size() == 3;
+            default -> false;
+        };
     }
 
     /** The name of the coordinate reference system, such as {@code wgs-84-3d}. */

@@ -1,7 +1,5 @@
-package dev.hedgerow.schema;
+package dev.hedgerow.kernel;
 
-import dev.hedgerow.kernel.ByteArray;
-import dev.hedgerow.kernel.TableHash;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -9,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * A value of bytes. Two blobs are equal if their bytes are. The array is not copied and must not be
  * modified.
  */
-public record Blob(byte[] bytes) implements ByteArray, TableHash.Hashable {
+public record Blob(byte[] bytes) implements HeapSize, TableHash.Hashable {
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof Blob blob && Arrays.equals(bytes, blob.bytes);

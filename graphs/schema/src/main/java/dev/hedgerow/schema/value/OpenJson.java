@@ -2,43 +2,30 @@ package dev.hedgerow.schema.value;
 
 import dev.hedgerow.files.JsonTree;
 import dev.hedgerow.files.RealList;
+import dev.hedgerow.kernel.DurationValue;
 import dev.hedgerow.kernel.FloatList;
-import dev.hedgerow.schema.Blob;
+import dev.hedgerow.kernel.TaggedJson;
+import dev.hedgerow.kernel.VectorValue;
 import dev.hedgerow.schema.OpenValues;
-import dev.hedgerow.schema.Vector;
 import java.math.BigDecimal;
 import java.math.BigInteger;
-import java.time.DateTimeException;
-import java.time.LocalDate;
-import java.time.LocalDateTime;
-import java.time.LocalTime;
-import java.time.OffsetTime;
-import java.time.ZonedDateTime;
-import java.time.temporal.ChronoField;
-import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The JSON of an open graph's values, which loses nothing. What JSON cannot express is an object
- * with one member, as in MongoDB's Extended JSON: {@code {"$date": "2024-02-29"}}. No value is a
- * map, so a tag is never ambiguous.
+ * The JSON of an open graph's values, which loses nothing. No value is a map, so {@link TaggedJson}
+ * is never ambiguous.
  */
-public final class TaggedJson {
+public final class OpenJson {
     private static final long SAFE_MAX = 1L << 53;
-    private static final int DECIMAL_MAX = 1_000;
 
     /** A decimal with at most so many digits reads back equal from a double. */
     private static final int FLOAT_DIGITS = 15;
 
-    private static final Map<Long, Integer> DIMENSIONS =
-            Map.of(4326L, 2, 4979L, 3, 7203L, 2, 9157L, 3);
-
-    private TaggedJson() {}
+    private OpenJson() {}
 
     /**
      * The JSON tree of a value, or of all properties.
@@ -57,27 +44,16 @@ public final class TaggedJson {
             case Double number when !Double.isFinite(number) || number.equals(-0.0) ->
                     Map.of("$float", number.toString());
             case List<?> list -> list.stream().map(each -> write(each, safe)).toList();
-            case LocalDate _ -> Map.of("$date", value.toString());
-            case LocalTime _ -> Map.of("$localtime", value.toString());
-            case OffsetTime _ -> Map.of("$time", value.toString());
-            case LocalDateTime _ -> Map.of("$localdatetime", value.toString());
-            case ZonedDateTime _ -> Map.of("$datetime", value.toString());
-            case OpenValues.Period(long months, long days, long seconds, int nanoseconds) ->
+            case DurationValue(long months, long days, long seconds, int nanoseconds) ->
                     Map.of(
                             "$duration",
                             write(List.of(months, days, seconds, (long) nanoseconds), safe));
-            case OpenValues.Point(int srid, List<Double> coordinates) ->
-                    Map.of(
-                            "$point",
-                            write(
-                                    Stream.<Object>concat(
-                                                    Stream.of((long) srid), coordinates.stream())
-                                            .toList(),
-                                    safe));
-            case Blob(byte[] bytes) -> Map.of("$bytes", Base64.getEncoder().encodeToString(bytes));
-            case Vector(float[] components) ->
+            case VectorValue(float[] components, _) ->
                     Map.of("$vector", write(new FloatList(components), safe));
-            default -> value;
+            default -> {
+                String tag = TaggedJson.tag(value);
+                yield tag.isEmpty() ? value : Map.of(tag, write(TaggedJson.content(value), safe));
+            }
         };
     }
 
@@ -102,7 +78,7 @@ public final class TaggedJson {
                             String.valueOf(member.getKey()),
                             OpenValues.stored(value(member.getValue())));
                 }
-            } catch (IllegalArgumentException | DateTimeException | ArithmeticException e) {
+            } catch (IllegalArgumentException | ArithmeticException e) {
                 return new ParseResult.Bad(
                         "has an invalid `%s`: %s".formatted(member.getKey(), e.getMessage()),
                         "see the tagged values in 'hedgerow help open-graph-rules'");
@@ -120,7 +96,7 @@ public final class TaggedJson {
     public static Object cell(Object raw) {
         try {
             return OpenValues.stored(value(exact(raw)));
-        } catch (DateTimeException | ArithmeticException | NumberFormatException e) {
+        } catch (ArithmeticException e) {
             throw new IllegalArgumentException(
                     "an invalid value (%.200s)".formatted(e.getMessage()), e);
         }
@@ -128,11 +104,8 @@ public final class TaggedJson {
 
     private static @Nullable Object exact(@Nullable Object raw) {
         return switch (raw) {
-            case Map<?, ?> map
-                    when map.size() == 1
-                            && map.get("$decimal") instanceof String text
-                            && text.length() <= DECIMAL_MAX -> {
-                var number = new BigDecimal(text);
+            case Map<?, ?> map when map.size() == 1 && map.containsKey("$decimal") -> {
+                var number = (BigDecimal) tagged(map);
                 yield exact(number.scale() == 0 ? number.toBigInteger() : number);
             }
             case BigInteger number when number.bitLength() >= Long.SIZE ->
@@ -149,7 +122,7 @@ public final class TaggedJson {
                                     .formatted(number));
             case RealList reals -> reals;
             case List<?> list -> {
-                List<?> all = list.stream().map(TaggedJson::exact).map(TaggedJson::value).toList();
+                List<?> all = list.stream().map(OpenJson::exact).map(OpenJson::value).toList();
                 // Integers beside floats become floats.
                 yield all.stream().anyMatch(Double.class::isInstance)
                         ? all.stream()
@@ -172,71 +145,19 @@ public final class TaggedJson {
             case BigDecimal _, Float _ -> Double.valueOf(raw.toString());
 
             case RealList reals -> new FloatList(reals.toDoubles());
-            case List<?> list -> list.stream().map(TaggedJson::value).toList();
-            case Map<?, ?> map when map.size() == 1 ->
-                    tagged(
-                            String.valueOf(map.keySet().iterator().next()),
-                            map.values().iterator().next());
+            case List<?> list -> list.stream().map(OpenJson::value).toList();
+            case Map<?, ?> map when TaggedJson.isTagged(map) ->
+                    map.containsKey("$decimal") ? value(exact(map)) : tagged(map);
             default -> raw;
         };
     }
 
-    private static Object tagged(String tag, @Nullable Object content) {
-        String text = content instanceof String own ? own : "";
-        return switch (tag) {
-            case "$integer" -> Long.valueOf(text);
-            case "$float" -> Double.valueOf(text);
-            case "$date" -> LocalDate.parse(text);
-            case "$localtime" -> LocalTime.parse(text);
-            case "$time" -> OffsetTime.parse(text);
-            case "$localdatetime" -> LocalDateTime.parse(text);
-            case "$datetime" -> ZonedDateTime.parse(text);
-            case "$bytes" ->
-                    new Blob(Base64.getDecoder().decode(content instanceof String ? text : "?"));
-            case "$duration" -> duration(numbers(content));
-            case "$point" -> point(numbers(content));
-            case "$vector" -> vector(numbers(content));
-            default -> throw new IllegalArgumentException("a map");
-        };
-    }
-
-    private static List<Number> numbers(@Nullable Object content) {
-        if (content instanceof List<?>
-                && value(content) instanceof List<?> list
-                && !list.isEmpty()
-                && list.stream().allMatch(Number.class::isInstance)) {
-            return list.stream().map(Number.class::cast).toList();
-        }
-        throw new IllegalArgumentException("expected a list of numbers");
-    }
-
-    private static Object duration(List<Number> parts) {
-        if (parts.size() != 4 || !parts.stream().allMatch(Long.class::isInstance)) {
+    private static Object tagged(Map<?, ?> map) {
+        try {
+            return TaggedJson.read(map);
+        } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
-                    "a duration must be a list of four integers: [months, days, seconds, nanoseconds]");
+                    "an invalid value (%.200s)".formatted(e.getMessage()), e);
         }
-        return new OpenValues.Period(
-                parts.get(0).longValue(),
-                parts.get(1).longValue(),
-                parts.get(2).longValue(),
-                ChronoField.NANO_OF_SECOND.checkValidIntValue(parts.get(3).longValue()));
-    }
-
-    private static Object point(List<Number> parts) {
-        if (!(parts.getFirst() instanceof Long srid)
-                || DIMENSIONS.getOrDefault(srid, -1) != parts.size() - 1) {
-            throw new IllegalArgumentException(
-                    "expected the SRID 4326, 4979, 7203 or 9157, and its coordinates");
-        }
-        return new OpenValues.Point(
-                srid.intValue(), parts.stream().skip(1).map(Number::doubleValue).toList());
-    }
-
-    private static Object vector(List<Number> parts) {
-        var components = new float[parts.size()];
-        for (int i = 0; i < components.length; i++) {
-            components[i] = parts.get(i).floatValue();
-        }
-        return new Vector(components);
     }
 }

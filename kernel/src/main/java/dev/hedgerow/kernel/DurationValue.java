@@ -1,6 +1,5 @@
-package dev.hedgerow.cypher;
+package dev.hedgerow.kernel;
 
-import dev.hedgerow.kernel.TableHash;
 import java.math.BigDecimal;
 import java.util.List;
 
