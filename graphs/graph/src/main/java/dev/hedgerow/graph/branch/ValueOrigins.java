@@ -82,13 +82,15 @@ public final class ValueOrigins implements AutoCloseable {
      * @param values null for a row that does not exist
      * @param writer see {@link History#lastChange}; empty for a row that does not exist and has no
      *     tombstone
+     * @param isOfSchema whether the writer has changed only the schema through which it is read
      */
     private record Version(
             @Nullable Map<Integer, Object> values,
             Optional<EntityType> type,
-            Optional<CommitTimestamp> writer) {
+            Optional<CommitTimestamp> writer,
+            boolean isOfSchema) {
         static Version absent(Optional<CommitTimestamp> writer) {
-            return new Version(null, Optional.empty(), writer);
+            return new Version(null, Optional.empty(), writer, false);
         }
 
         /** See {@link RowFields#comparable}. */
@@ -97,7 +99,8 @@ public final class ValueOrigins implements AutoCloseable {
                 return this;
             }
             EntityType own = type.orElseThrow();
-            return new Version(RowFields.comparable(own, values, other.orElse(own)), type, writer);
+            return new Version(
+                    RowFields.comparable(own, values, other.orElse(own)), type, writer, isOfSchema);
         }
     }
 
@@ -233,7 +236,11 @@ public final class ValueOrigins implements AutoCloseable {
         Map<Integer, Object> row = version.orElseThrow().values();
         Commit commit = commit(state, writer.get());
         State parent = state.before(commit.id());
-        Optional<Version> before = reader.apply(parent).or(() -> absentBefore(commit));
+        Optional<Version> before =
+                reader.apply(parent)
+                        .or(() ->
+                                absentBefore(commit)
+                                        .filter(_ -> !version.orElseThrow().isOfSchema()));
         Optional<State> source = merged(parent, commit);
         Optional<Version> copied = source.flatMap(reader);
         ValueOrigin path = suspect.path();
@@ -358,15 +365,16 @@ public final class ValueOrigins implements AutoCloseable {
                 return Optional.of(Version.absent(Optional.empty()));
             }
             CommitTimestamp written = TypeRowCodec.version(entry);
+            if (!Layer.isRow(entry)) {
+                return Optional.of(Version.absent(Optional.of(written)));
+            }
+            CommitTimestamp writer = History.lastChange(graphContext, then, ref, written).id();
             return Optional.of(
-                    Layer.isRow(entry)
-                            ? new Version(
-                                    rows.values(ref, entry.value()),
-                                    Optional.of(rows.of(ref).type()),
-                                    Optional.of(
-                                            History.lastChange(graphContext, then, ref, written)
-                                                    .id()))
-                            : Version.absent(Optional.of(written)));
+                    new Version(
+                            rows.values(ref, entry.value()),
+                            Optional.of(rows.of(ref).type()),
+                            Optional.of(writer),
+                            writer.isAfter(written)));
         } catch (HedgerowException e) {
             if (e.failure() == Failure.HISTORY_GONE) {
                 return Optional.empty();

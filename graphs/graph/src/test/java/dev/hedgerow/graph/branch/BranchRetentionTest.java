@@ -23,6 +23,7 @@ import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.simulationruntime.MemoryDisk;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.StoreOptions;
@@ -201,5 +202,48 @@ final class BranchRetentionTest {
         new DeletedGraphs(store, graphs).delete(graph.id());
         store.collect();
         assertGone(fork);
+    }
+
+    @Test
+    void blameTakesNoRowForNewWhoseSchemaACommitHasChanged() {
+        CommitTimestamp written = age(Branch.MAIN, "ann", 1);
+        age(Branch.MAIN, "bob", 1);
+        graph.createBranch(CreateBranch.of("dev", "ann"));
+        var wider =
+                Schemas.parse("g.pg", "node P { name: String @key age: I64? n: I64 @default(1) }");
+        store.transact(tx -> graph.changeSchema(TRUSTED, tx, "dev", wider, Optional.empty(), "a"));
+        var noBob =
+                new Row.NodeRow(
+                        PLACE,
+                        RowOperation.DELETE,
+                        "P",
+                        Optional.empty(),
+                        Optional.empty(),
+                        Map.of("name", "bob"));
+        var _ = graph.write(TRUSTED, WriteRequest.of("dev", List.of(noBob), "ann")).orThrow();
+        var _ = graph.merge(TRUSTED, MergeRequest.of("dev", Branch.MAIN, "ann"));
+        graph.deleteBranch("dev");
+        // It inserts a row, and takes the default away again.
+        var _ =
+                graph.merge(
+                        TRUSTED,
+                        new MergeRequest(
+                                MergeRequest.Source.REVERT,
+                                graph.head(Branch.MAIN).toString(),
+                                Branch.MAIN,
+                                Map.of(),
+                                Optional.empty(),
+                                MergeRequest.Heads.ANY,
+                                "",
+                                "eve",
+                                Optional.empty()));
+        age(Branch.MAIN, "cy", 1);
+        store.collect();
+
+        assertThat(ageAt(ViewAddress.MAIN, "bob")).isEqualTo("1");
+        assertThat(graph.blame(ViewAddress.MAIN, EntityKey.NodeKey.of("P", "ann")).values())
+                .isNotEmpty()
+                .allMatch(origin ->
+                        origin.commit().stream().allMatch(each -> each.id().equals(written)));
     }
 }
