@@ -20,6 +20,8 @@ import dev.hedgerow.kernel.Tracer;
 import dev.hedgerow.query.QueryLoad;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
@@ -42,6 +44,8 @@ public final class WorkScheduler {
     private static final long STEP_BYTES = 64 << 10;
 
     private static final Duration ADMISSION_MAX = Duration.ofSeconds(30);
+    private static final Duration MEMORY_WAIT_MAX = Duration.ofSeconds(1);
+    private static final Duration MEMORY_POLL = Duration.ofMillis(10);
     private static final Duration FOREVER = Duration.ofDays(3_650);
 
     private final Clock clock;
@@ -51,6 +55,7 @@ public final class WorkScheduler {
     private final QuerySlots slots;
     private final long bytes;
     private final FairShare pool;
+    private final Set<String> waitingForMemory = ConcurrentHashMap.newKeySet();
 
     private final SpillFiles spills;
 
@@ -408,11 +413,38 @@ public final class WorkScheduler {
                 if (job.taken.get() + more > share()) {
                     throw exceeded(job.taken.get() + more, share());
                 }
-                take(owner, more);
+                takeOrWait(more);
                 job.taken.addAndGet(more);
                 taken += more;
             }
             needed += bytes;
+        }
+
+        /**
+         * Requests that grow together would all be refused at once. So one of each owner waits for
+         * the memory that the others give up.
+         */
+        private void takeOrWait(long more) {
+            if (borrows && taken > 0) {
+                if (pool.take(owner, more).isEmpty()) {
+                    return;
+                }
+                if (waitingForMemory.add(owner)) {
+                    try {
+                        leave();
+                        Deadline end = clock.deadline(MEMORY_WAIT_MAX);
+                        while (!end.passed(clock)) {
+                            clock.sleep(MEMORY_POLL);
+                            if (pool.take(owner, more).isEmpty()) {
+                                return;
+                            }
+                        }
+                    } finally {
+                        waitingForMemory.remove(owner);
+                    }
+                }
+            }
+            take(owner, more);
         }
 
         @Override

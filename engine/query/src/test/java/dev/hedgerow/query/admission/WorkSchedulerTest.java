@@ -1,6 +1,7 @@
 package dev.hedgerow.query.admission;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hedgerow.kernel.Clock;
@@ -12,8 +13,10 @@ import dev.hedgerow.kernel.ResourceAccount;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -260,6 +263,35 @@ class WorkSchedulerTest {
                 });
 
         assertThat(scheduler.used()).isZero();
+    }
+
+    @Test
+    void oneOfTheRequestsThatGrowTogetherGetsItsMemory() {
+        var hasBegun = new CyclicBarrier(2);
+        var results = new CopyOnWriteArrayList<String>();
+        Callable<Boolean> request =
+                () ->
+                        scheduler.runBorrowing(
+                                new WorkScheduler.Job("a"),
+                                account -> {
+                                    account.reserve(14 * MIB);
+                                    assertThatCode(hasBegun::await).doesNotThrowAnyException();
+                                    try {
+                                        account.reserve(14 * MIB);
+                                        return results.add("done");
+                                    } catch (HedgerowException e) {
+                                        // as long as it takes to unwind, it keeps its memory
+                                        clock.sleep(Duration.ofMillis(50));
+                                        return results.add(e.failure().name());
+                                    }
+                                });
+
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            var _ = threads.submit(request);
+            var _ = threads.submit(request);
+        }
+
+        assertThat(results).containsExactly("OVERLOADED", "done");
     }
 
     @Test
