@@ -18,7 +18,6 @@
     <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-search</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-schema</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-graph</artifactId></dependency>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-cypher</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-query</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-database</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-api</artifactId></dependency>

@@ -16,7 +16,6 @@
     <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-consensus</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-cluster</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-cells</artifactId></dependency>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-schema</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-graph</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-cypher</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-query</artifactId></dependency>
