@@ -58,8 +58,7 @@ class Server:
                     str(self.port),
                     "--webhook-hosts",
                     "127.0.0.1:1",
-                    "--bolt-port",
-                    "off",
+                    *(() if "--bolt-port" in self.flags else ("--bolt-port", "off")),
                     *self.flags,
                 ],
                 env={**os.environ, "HOME": str(self.home), "HEDGEROW_JAVA_OPTS": self.options},
@@ -79,6 +78,12 @@ class Server:
         with pytest.MonkeyPatch.context() as patch:
             patch.setenv("HOME", str(self.home))
             return hedgerow.connect(data=self.data)
+
+    def command(self, *words: str) -> None:
+        """Runs `hedgerow` against this server."""
+        token = (self.data / "token").read_text().strip()
+        given = {"HEDGEROW_URL": self.url, "HEDGEROW_TOKEN": token, "HOME": str(self.home)}
+        subprocess.run([DISTRIBUTION / "bin/hedgerow", *words], env=os.environ | given, check=True)
 
     def kill(self) -> None:
         self.process.kill()

@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import json
+import math
+from array import array
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from datetime import date, datetime, time, timedelta, timezone
 from decimal import Decimal
@@ -131,7 +133,7 @@ def _zone(zone: Any) -> str | None:
         if (offset := zone.utcoffset(None)) is None:
             return None
         name = time(tzinfo=timezone(offset)).isoformat().removeprefix("00:00:00")
-    return "Z" if name in ("UTC", "+00:00") else name
+    return "Z" if name in ("UTC", "Etc/UTC", "+00:00") else name
 
 
 def _polars(column: Any) -> Column:
@@ -224,19 +226,7 @@ def _columns(name: str, rows: list[dict[str, Any]]) -> Table:
 def _tagged_column(column: Column) -> Any:
     if isinstance(column, Packed) or PLAIN.issuperset(map(type, column)):
         return column_json(column)
-    return [_tagged(each) for each in column]
-
-
-def _tagged(value: Any) -> Any:
-    """The JSON of a parameter, except that a stored duration is a list."""
-    match value:
-        case timedelta() if not is_missing(value):
-            return _tagged(Duration.of(value))
-        case Duration():
-            return {"$duration": [value.months, value.days, value.seconds, value.nanoseconds]}
-        case list() | tuple() | set() | frozenset():
-            return [_tagged(each) for each in value]
-    return encode(value)
+    return [encode(each) for each in column]
 
 
 def _write_columns(
@@ -305,10 +295,37 @@ def take_ends(name: str, columns: dict[str, Any]) -> dict[str, Any]:
     return ends
 
 
-def write_records(name: str, data: Frame, target: IO[bytes]) -> None:
-    """Writes data as a JSONL file for an import, one flat object a line."""
-    for number, row in enumerate(records(data), 1):
+def write_records(name: str, data: Frame, target: IO[bytes]) -> dict[str, str]:
+    """Writes data as a JSONL file for an import, one flat object a line.
+
+    Returns the types of the columns whose JSON would not show them.
+    """
+    rows = list(records(data))
+    for number, row in enumerate(rows, 1):
         target.write(_line(row, f"Row {number} of {name}", _dump_untyped))
+    names = dict.fromkeys(column for row in rows for column in row)
+    types = {column: _column_type([row.get(column) for row in rows]) for column in names}
+    return {str(column): type for column, type in types.items() if type}
+
+
+def _column_type(column: list[Any]) -> str:
+    given = [each for each in column if not is_missing(each)]
+    if not given:
+        return ""
+    if all(isinstance(each, Decimal) and each.is_finite() for each in given):
+        return f"Decimal(38,{max(0, *(-each.as_tuple().exponent for each in given))})"
+    if all(isinstance(each, bytes) for each in given):
+        return "Blob"
+    if all(isinstance(each, float) for each in given):
+        # pandas makes floats of integers with gaps, such as the keys of an optional reference.
+        return "" if len(given) < len(column) and all(map(float.is_integer, given)) else "F64"
+    lists = [plain(each) if hasattr(each, "dtype") else each for each in given]
+    if all(isinstance(each, list) and set(map(type, each)) <= {float} for each in lists):
+        is_vector = len(set(map(len, lists))) == 1 and all(
+            array("f", each).tolist() == each and len(each) > 2 for each in lists
+        )
+        return f"Vector({len(lists[0])})" if is_vector else "[F64]" if any(lists) else ""
+    return ""
 
 
 def _line(value: Any, what: str, dump: Callable[[Any], str] | None = None) -> bytes:
@@ -316,10 +333,13 @@ def _line(value: Any, what: str, dump: Callable[[Any], str] | None = None) -> by
         return f"{(dump or _dump)(value)}\n".encode()
     except (TypeError, ValueError) as error:
         is_nan = str(error).startswith("Out of range float")
+        row = value if dump else value.get("data", {})
+        odd = [n for n, v in row.items() if isinstance(v, float) and not math.isfinite(v)]
+        number = f"the column {odd[0]} has a number that" if odd else "a number"
         raise InvalidRequestError(
-            f"{what} cannot be sent: {'a number is NaN or infinite' if is_nan else error}",
+            f"{what} cannot be sent: {f'{number} is NaN or infinite' if is_nan else error}",
             code="invalid_request",
-            fix="use None for null, or pass the frame of pandas itself" if is_nan else "",
+            fix="replace it with None" if is_nan else "",
         ) from error
 
 

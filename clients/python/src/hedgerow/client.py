@@ -6,6 +6,7 @@ import logging
 import os
 import tempfile
 from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import ExitStack
 from dataclasses import replace
 from datetime import date, datetime, timedelta
 from getpass import getpass
@@ -280,14 +281,16 @@ class Client:
         """
         files = {name: f"{each}.jsonl" for each in frames for name in (each, f"{each}.jsonl")}
 
-        def contents() -> Iterator[tuple[str, IO[bytes]]]:
-            for table, data in frames.items():
-                with tempfile.TemporaryFile() as file:
-                    write_records(table, data, file)
-                    yield f"{table}.jsonl", file
-
         options["message"] = options.get("message") or "Import frames"
-        return run_import(self._transport, name, files, contents(), options)
+        with ExitStack() as stack:
+            contents = {
+                files[table]: stack.enter_context(tempfile.TemporaryFile()) for table in frames
+            }
+            types = {
+                files[table]: write_records(table, data, contents[files[table]])
+                for table, data in frames.items()
+            }
+            return run_import(self._transport, name, files, contents.items(), options, types=types)
 
     def import_files(
         self, name: str, *files: str | os.PathLike[str], **options: Unpack[ImportOptions]

@@ -216,13 +216,20 @@ def run_import(
     contents: Iterable[tuple[str, IO[bytes]]],
     options: ImportOptions,
     paths: Mapping[str, Path] | None = None,
+    types: Mapping[str, Mapping[str, str]] | None = None,
 ) -> Import:
     """Sends, proposes and loads ``contents``. ``files`` has the file names of each table."""
     if unknown := sorted(options.keys() - ImportOptions.__annotations__.keys()):
         raise TypeError(f"Unknown import option {unknown[0]!r}: see help(hedgerow.ImportOptions)")
     given = _body(**options)
+    by_file = file_choices(files, given)
+    for file, columns in ({} if "schema" in given else types or {}).items():
+        for column, type in columns.items():
+            choice = by_file.setdefault(file, {}).setdefault("columns", {}).setdefault(column, {})
+            if choice.keys() <= {"name"}:
+                choice["type"] = type
     choices = _body(
-        files=file_choices(files, given),
+        files=by_file,
         on=given.get("at"),
         schema=schema_text(given["schema"])["schema"] if "schema" in given else None,
         nulls=_names(given["nulls"]) if "nulls" in given else None,

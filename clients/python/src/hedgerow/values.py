@@ -203,7 +203,11 @@ class Duration:
     def of(cls, delta: timedelta) -> Duration:
         """The duration of a ``timedelta``, in days, seconds and nanoseconds."""
         finer = getattr(delta, "nanoseconds", 0)  # a Timedelta of pandas
-        return cls(0, delta.days, delta.seconds, delta.microseconds * 1000 + finer)
+        days, seconds, nanoseconds = delta.days, delta.seconds, delta.microseconds * 1000 + finer
+        # Python's minus one hour is -1 day and 23 hours, but a day of Cypher can have 23 hours.
+        if days < 0 and (seconds or nanoseconds):
+            days, seconds = days + 1, seconds - 86_400
+        return cls(0, days, seconds, nanoseconds)
 
     def timedelta(self) -> timedelta:
         """The duration as ``timedelta``, to the microsecond. Fails if it has months."""
@@ -355,7 +359,9 @@ def _temporal(value: date | time | timedelta | Duration) -> dict[str, str]:
         case datetime() if value.tzinfo is None:
             return {"$localdatetime": value.isoformat()}
         case datetime():
-            zone = f"[{value.tzinfo.key}]" if isinstance(value.tzinfo, ZoneInfo) else ""
+            # Cypher tells the zone UTC from Z, in which it returns times.
+            name = value.tzinfo.key if isinstance(value.tzinfo, ZoneInfo) else "UTC"
+            zone = "" if name in ("UTC", "Etc/UTC") else f"[{name}]"
             return {"$datetime": value.isoformat() + zone}
         case date():
             return {"$date": value.isoformat()}

@@ -2,6 +2,8 @@ package dev.hedgerow.kernel;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.math.MathContext;
+import java.math.RoundingMode;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -16,7 +18,26 @@ public final class SameValue {
     /** Floats have every integer below this. */
     public static final long EXACT = 1L << 53;
 
+    /** A decimal with at most so many digits reads back equal from a float. */
+    public static final int FLOAT_DIGITS = 15;
+
     private SameValue() {}
+
+    /**
+     * Whether a number is a float in print, in its shortest form or with more of its digits, as C's
+     * {@code %.17g} writes it. Reading any other as a float loses digits.
+     */
+    public static boolean isFloat(BigDecimal number) {
+        double nearest = number.doubleValue();
+        return Double.isFinite(nearest)
+                && (BigDecimal.valueOf(nearest).compareTo(number) == 0
+                        || new BigDecimal(nearest)
+                                        .round(
+                                                new MathContext(
+                                                        number.precision(), RoundingMode.HALF_EVEN))
+                                        .compareTo(number)
+                                == 0);
+    }
 
     /** Whether two values are the same. Null is the same as null. */
     public static boolean test(@Nullable Object one, @Nullable Object other) {

@@ -404,9 +404,9 @@ public final class Cypher {
             GraphData graph,
             Statistics statistics,
             Budget budget) {
-        Query query = statement.query();
         QueryAnalyzer.Analysis analysis =
-                QueryAnalyzer.check(query, graph.vocabulary(), procedures, budget);
+                QueryAnalyzer.check(statement.query(), graph.vocabulary(), procedures, budget);
+        Query query = analysis.coercions().applyTo(statement.query());
         PropertyFlow flow = FlowAnalysis.of(query, false);
         BatchedQuery batches = null;
         if (!analysis.batches().isEmpty()) {

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The labels, relationship types and property names of a graph, to find misspelt names. */
@@ -54,6 +55,25 @@ public interface GraphVocabulary {
     /** The relationship type with a name, once for each pair of ends; empty in an open graph. */
     default List<DeclaredType> edgeTypes(String name) {
         return List.of();
+    }
+
+    /**
+     * Turns a value into what queries see after a write to a property. It leaves alone what the
+     * write would refuse.
+     *
+     * @param type of a property or of its elements, in the schema language
+     */
+    default UnaryOperator<Object> conversion(String type) {
+        return UnaryOperator.identity();
+    }
+
+    /** The same for a property of a node or relationship type, which may not exist. */
+    default Object converted(String type, String property, Object value) {
+        return value;
+    }
+
+    default boolean hasDecimals() {
+        return false;
     }
 
     /**

@@ -30,11 +30,16 @@ final class SchemaWarningsTest {
     private static final String RACE = "MATCH (r:Race) WHERE %s RETURN r.id";
     private static final Map<String, Object> PARAMETERS =
             Map.of(
-                    "naive", LocalDateTime.parse("2020-01-01T00:00"),
-                    "zoned", ZonedDateTime.parse("2024-05-01T14:00+02:00"),
-                    "years", List.of("2024"),
-                    "rows", List.of(Map.of("year", "2024", "id", 1L)),
-                    "blank", "");
+                    "naive",
+                    LocalDateTime.parse("2020-01-01T00:00"),
+                    "zoned",
+                    ZonedDateTime.parse("2024-05-01T14:00+02:00"),
+                    "years",
+                    List.of("2024"),
+                    "rows",
+                    List.of(Map.of("year", "2024", "id", 1L)),
+                    "blank",
+                    "");
 
     private static Database db;
     private static Session session;
@@ -71,7 +76,6 @@ final class SchemaWarningsTest {
                     r.start >= %s ; date('2020-01-01') ; is a DATE, so >= is never true ; datetime({date: date('2020-01-01')})
                     r.start >= %s ; $naive ; $naive is a LOCAL DATETIME ; datetime({datetime: $naive})
                     r.day >= %s ; $naive ; $naive is a LOCAL DATETIME ; date($naive)
-                    r.start = %s ; $zoned ; a time zone other than Z ; datetime({datetime: $zoned, timezone: 'Z'})
                     r.year IN %s ; $years ; an element of $years is a STRING ; [x IN $years | toInteger(x)]
                     r.year IN [1, %s] ; '2024' ; r.year is an INTEGER ; toInteger('2024')
                     r.day.year = %s ; '2024' ; r.day.year is an INTEGER ; toInteger('2024')
@@ -108,7 +112,7 @@ final class SchemaWarningsTest {
                     """
                             MATCH (r:Race) WHERE NOT r.year <> '1' ; <> is never false
                             MATCH (:Race {state: 'ran'}) ; Race.state has the type enum(planned, run), and 'ran' is not a value of that type
-                            MATCH (r:Race {uuid: 'A'}) ; Write a UUID in lower case
+                            MATCH (r:Race {uuid: 'A'}) ; Write a UUID with hyphens
                             MATCH (r:Race) WHERE r.year IN split('2024', ',') ; is a STRING, so they never match
                     MATCH (r:Race) WHERE r.day > '2020' + '-01-01' ; is a STRING
                     MATCH (r:Race) WHERE r.year = $years[0] ; is a STRING

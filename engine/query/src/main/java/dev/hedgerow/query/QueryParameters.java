@@ -6,6 +6,7 @@ import dev.hedgerow.kernel.FloatList;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.PackedColumn;
 import dev.hedgerow.kernel.PointValue;
+import dev.hedgerow.kernel.SameValue;
 import dev.hedgerow.kernel.TaggedJson;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -17,7 +18,8 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts JSON values into the types of queries: all integers are Long, all fractions Double.
+ * Converts JSON values into the types of queries: integers are Long and fractions Double, unless
+ * that would lose digits.
  *
  * <p>The typed form has {@link TaggedJson}, and {@code $map} and {@code $rows}.
  */
@@ -61,7 +63,7 @@ public final class QueryParameters {
         return switch (json) {
             case Integer number -> number.longValue();
             case BigInteger number -> new BigDecimal(number);
-            case BigDecimal number -> number.doubleValue();
+            case BigDecimal number -> isFloat(number) ? (Object) number.doubleValue() : number;
             case Float number -> number.doubleValue();
             case FloatList floats -> floats;
             case List<?> list
@@ -79,6 +81,15 @@ public final class QueryParameters {
             case Map<?, ?> map -> members(map);
             case null, default -> json;
         };
+    }
+
+    /** Programs write a float in its shortest form, or with 17 digits. */
+    private static boolean isFloat(BigDecimal number) {
+        double nearest = number.doubleValue();
+        return number.precision() <= SameValue.FLOAT_DIGITS
+                || !Double.isFinite(nearest)
+                || BigDecimal.valueOf(nearest).compareTo(number) == 0
+                || (number.precision() == 17 && SameValue.isFloat(number));
     }
 
     private static boolean isFraction(@Nullable Object json) {

@@ -1,6 +1,8 @@
 package dev.hedgerow.schema;
 
 import dev.hedgerow.files.JsonTree;
+import dev.hedgerow.kernel.SameValue;
+import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -27,7 +29,7 @@ public final class TextValues {
 
     /**
      * The value that a text shows: a number, a boolean, a date or time in ISO 8601, JSON, or else
-     * itself.
+     * itself. A number that a float would round stays a text.
      */
     public static Object guessed(String text) {
         // Most texts begin with a letter, and need no pattern.
@@ -40,7 +42,16 @@ public final class TextValues {
                 return Long.valueOf(text);
             }
             if (FLOAT.matcher(text).matches() && !text.matches("-?[0-9]+")) {
-                return Double.valueOf(text);
+                Double number = Double.valueOf(text);
+                boolean isShort =
+                        text.length() <= SameValue.FLOAT_DIGITS
+                                && text.indexOf('e') < 0
+                                && text.indexOf('E') < 0;
+                return isShort
+                                || number.toString().equals(text)
+                                || SameValue.isFloat(new BigDecimal(text))
+                        ? number
+                        : text;
             }
             if (DAY.matcher(text).matches()) {
                 return temporal(text);

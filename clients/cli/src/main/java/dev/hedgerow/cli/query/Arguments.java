@@ -3,12 +3,14 @@ package dev.hedgerow.cli.query;
 import dev.hedgerow.cli.session.JsonOutput;
 import dev.hedgerow.cli.session.UsageErrors;
 import dev.hedgerow.kernel.Units;
+import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
 
 /** Parses options of the form {@code NAME=VALUE}. */
 public final class Arguments {
@@ -31,7 +33,7 @@ public final class Arguments {
     /** Values without declared types: each is JSON, or else a string. */
     public static Map<String, @Nullable Object> values(@Nullable List<String> pairs) {
         Map<String, @Nullable Object> values = new LinkedHashMap<>();
-        texts(pairs).forEach((name, text) -> values.put(name, json(text)));
+        texts(pairs).forEach((name, text) -> values.put(name, exact(json(text))));
         return values;
     }
 
@@ -50,9 +52,19 @@ public final class Arguments {
         return value instanceof Number || value instanceof Boolean ? text : value;
     }
 
+    /** The server would take 17 digits for a float as C prints it. */
+    private static @Nullable Object exact(@Nullable Object value) {
+        return value instanceof BigDecimal number && number.precision() == 17
+                ? number.setScale(number.scale() + 1)
+                : value;
+    }
+
     private static @Nullable Object json(String text) {
         try {
-            return JsonOutput.MAPPER.readValue(text, Object.class);
+            return JsonOutput.MAPPER
+                    .readerFor(Object.class)
+                    .with(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+                    .readValue(text);
         } catch (JacksonException _) {
             return text;
         }

@@ -1,17 +1,22 @@
 package dev.hedgerow.columns.read;
 
+import dev.hedgerow.columns.table.ColumnType;
 import dev.hedgerow.cypher.ValueTypes;
 import dev.hedgerow.kernel.Blob;
 import dev.hedgerow.kernel.DurationValue;
 import dev.hedgerow.kernel.VectorValue;
+import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.ValueType;
 import dev.hedgerow.schema.Values;
+import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.temporal.Temporal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Converts values of a query into raw values, as rows have them. */
@@ -28,6 +33,28 @@ public final class RawValues {
         return exact && value instanceof Double number && Double.isFinite(number)
                 ? ValueTypes.decimal(number)
                 : of(value);
+    }
+
+    /** See {@link dev.hedgerow.cypher.GraphVocabulary#conversion}. */
+    static UnaryOperator<Object> conversion(ValueType type) {
+        var property =
+                new Property(1, "", type, false, Optional.empty(), Optional.empty(), List.of());
+        var column = new ColumnType(type);
+        return value ->
+                switch (value) {
+                    // Also with nanoseconds, which a write refuses, it must compare by its instant.
+                    case ZonedDateTime time when type == ValueType.Scalar.DATE_TIME ->
+                            time.withZoneSameInstant(ZoneOffset.UTC);
+                    case Long _ when type == ValueType.Scalar.I64 -> value;
+                    case Long _, Double _ when type == ValueType.Scalar.F64 -> value;
+                    default ->
+                            type != ValueType.Scalar.STRING
+                                            && Values.typed(property, of(type, value), "")
+                                                    instanceof Values.Typed(Object typed)
+                                            && typed != null
+                                    ? column.visible(typed)
+                                    : value;
+                };
     }
 
     /** The raw value for a property of unknown type. */

@@ -10,13 +10,16 @@ import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.RowCheck;
 import dev.hedgerow.schema.Schema;
+import dev.hedgerow.schema.ValueType;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The names of a schema. An interface is a label of all types that implement it. */
@@ -89,6 +92,42 @@ public record SchemaVocabulary(Schema schema) implements GraphVocabulary {
                                 List.of(type.from().name(), type.to().name()),
                                 type.isMulti()))
                 .toList();
+    }
+
+    private Stream<EntityType> types() {
+        return Stream.concat(schema.nodes().stream(), schema.edges().stream());
+    }
+
+    /** Those of all properties, or of their elements. */
+    private Stream<ValueType> valueTypes() {
+        return types().flatMap(type -> type.properties().stream())
+                .map(each ->
+                        each.type() instanceof ValueType.ListOf list
+                                ? list.element()
+                                : each.type());
+    }
+
+    @Override
+    public boolean hasDecimals() {
+        return valueTypes().anyMatch(ValueType.Decimal.class::isInstance);
+    }
+
+    @Override
+    public UnaryOperator<Object> conversion(String type) {
+        return valueTypes()
+                .filter(each -> each.toString().equals(type))
+                .findFirst()
+                .map(RawValues::conversion)
+                .orElseGet(UnaryOperator::identity);
+    }
+
+    @Override
+    public Object converted(String type, String property, Object value) {
+        return types().filter(each -> each.declaredName().equals(type))
+                .flatMap(each -> each.property(property).stream())
+                .findFirst()
+                .map(each -> RawValues.conversion(each.type()).apply(value))
+                .orElse(value);
     }
 
     private static DeclaredType declared(EntityType type, List<String> ends, boolean isMulti) {

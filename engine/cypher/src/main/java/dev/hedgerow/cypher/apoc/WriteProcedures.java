@@ -229,7 +229,7 @@ final class WriteProcedures {
     private static void mergeNode(Call call) {
         GraphData graph = call.graph();
         Set<String> labels = Names.all(call.list(0), call.budget());
-        Map<String, Object> identity = identity(call, 1);
+        Map<String, Object> identity = identity(call, 1, labels);
         if (identity.isEmpty()) {
             throw call.failure("'identProps' needs at least one property.");
         }
@@ -262,7 +262,7 @@ final class WriteProcedures {
         NodeValue source = call.node(0);
         NodeValue target = call.node(4);
         String type = Names.one(call.value(1));
-        Map<String, Object> identity = identity(call, 2);
+        Map<String, Object> identity = identity(call, 2, Set.of(type));
         Adjacency leaving =
                 Adjacency.of(
                         each -> each.contains(type),
@@ -300,7 +300,7 @@ final class WriteProcedures {
     }
 
     /** The properties to search for, as they would be stored. */
-    private static Map<String, Object> identity(Call call, int argument) {
+    private static Map<String, Object> identity(Call call, int argument, Set<String> types) {
         var identity = new LinkedHashMap<String, Object>();
         call.map(argument)
                 .forEach((name, value) -> {
@@ -310,6 +310,11 @@ final class WriteProcedures {
                                         .formatted(name, value));
                     }
                     identity.put(name, call.execution().writer().asStored(value));
+                    types.forEach(type ->
+                            identity.computeIfPresent(
+                                    name,
+                                    (_, each) ->
+                                            call.graph().vocabulary().converted(type, name, each)));
                 });
         return identity;
     }

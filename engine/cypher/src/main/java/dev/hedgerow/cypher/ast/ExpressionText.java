@@ -60,6 +60,9 @@ public final class ExpressionText {
                 }
                 yield text.toString();
             }
+            // only a conversion, which the query does not show, has such a name
+            case FunctionCall call when call.name().contains(" ") ->
+                    of(call.arguments().getFirst());
             case FunctionCall call -> call.name() + "(" + list(call.arguments(), ", ") + ")";
             case UnaryOperation(var operator, Expression operand, _) ->
                     unary(operator, of(operand));

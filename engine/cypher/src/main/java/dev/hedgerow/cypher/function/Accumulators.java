@@ -13,7 +13,9 @@ import dev.hedgerow.cypher.value.NumberOperations;
 import dev.hedgerow.cypher.value.Reservation;
 import dev.hedgerow.cypher.value.ValueFormat;
 import dev.hedgerow.kernel.DurationValue;
+import dev.hedgerow.kernel.SameValue;
 import java.math.BigDecimal;
+import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -186,6 +188,11 @@ public final class Accumulators {
         private double floats;
         private long count;
 
+        /** The sum of the integers is exact: this, and what has overflowed. */
+        private long integers;
+
+        private BigDecimal overflow = BigDecimal.ZERO;
+
         @Override
         public Object partial() {
             return this;
@@ -195,13 +202,17 @@ public final class Accumulators {
         public void add(Object value) {
             if (value instanceof Average part) {
                 count += part.count;
+                addExactly(part.integers);
+                overflow = overflow.add(part.overflow);
                 floats += part.floats;
                 Optional.ofNullable(part.sum.partial()).ifPresent(sum::add);
                 return;
             }
             count++;
-            if (value instanceof Long || value instanceof Double) {
-                floats += ((Number) value).doubleValue();
+            if (value instanceof Long number) {
+                addExactly(number);
+            } else if (value instanceof Double number) {
+                floats += number;
             } else {
                 sum.add(value);
             }
@@ -209,7 +220,17 @@ public final class Accumulators {
 
         @Override
         public void add(long value) {
-            add((double) value);
+            count++;
+            addExactly(value);
+        }
+
+        private void addExactly(long value) {
+            long total = integers + value;
+            if (((integers ^ total) & (value ^ total)) < 0) {
+                overflow = overflow.add(BigDecimal.valueOf(integers));
+                total = value;
+            }
+            integers = total;
         }
 
         @Override
@@ -223,13 +244,23 @@ public final class Accumulators {
             if (count == 0) {
                 return null;
             }
+            BigDecimal exact = overflow.add(BigDecimal.valueOf(integers));
             return switch (sum.result()) {
                 case DurationValue duration -> Durations.divide(duration, count);
                 case BigDecimal total ->
                         NumberOperations.divide(
-                                floats == 0 ? total : total.add(BigDecimal.valueOf(floats)),
+                                floats == 0
+                                        ? total.add(exact)
+                                        : total.add(exact).add(BigDecimal.valueOf(floats)),
                                 BigDecimal.valueOf(count));
-                default -> floats / count;
+                default ->
+                        floats != 0
+                                        || (overflow.signum() == 0
+                                                && integers > -SameValue.EXACT
+                                                && integers < SameValue.EXACT)
+                                ? (floats + exact.doubleValue()) / count
+                                : exact.divide(BigDecimal.valueOf(count), MathContext.DECIMAL128)
+                                        .doubleValue();
             };
         }
     }

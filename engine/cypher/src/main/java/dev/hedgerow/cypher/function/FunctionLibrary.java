@@ -29,6 +29,9 @@ public final class FunctionLibrary {
     /** A value of {@code MERGE}, as the graph would store it. */
     public static final String AS_STORED = "as stored";
 
+    /** A literal with more digits than a float has is a call of this with a decimal. */
+    public static final String LONG_FLOAT = "tofloat";
+
     /**
      * Calls its first argument, a {@link ScalarFunction.Body} of another front end, with the
      * others.

@@ -178,8 +178,7 @@ final class AtomBuilder {
     private Expression literal(LiteralContext context) {
         Position position = SourcePositions.of(context);
         return switch (context) {
-            case NumericLiteralContext number ->
-                    new Literal(Literals.number(number.getText(), position));
+            case NumericLiteralContext number -> Literals.numeric(number.getText(), position);
             case StringsLiteralContext text -> new Literal(Literals.text(text.getText(), position));
             case BooleanLiteralContext truth -> new Literal(truth.TRUE() != null);
             case KeywordLiteralContext word -> {

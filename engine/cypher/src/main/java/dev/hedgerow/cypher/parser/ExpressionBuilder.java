@@ -254,7 +254,7 @@ final class ExpressionBuilder {
         if (minus
                 && context.expression2().postFix().isEmpty()
                 && context.expression2().expression1().literal() instanceof NumericLiteralContext) {
-            return new Literal(Literals.number(context.getText(), SourcePositions.of(context)));
+            return Literals.numeric(context.getText(), SourcePositions.of(context));
         }
         return new UnaryOperation(
                 minus ? UnaryOperator.NEGATE : UnaryOperator.PLUS,

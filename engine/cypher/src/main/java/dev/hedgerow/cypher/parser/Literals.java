@@ -1,8 +1,12 @@
 package dev.hedgerow.cypher.parser;
 
 import dev.hedgerow.cypher.CypherError;
+import dev.hedgerow.cypher.ast.Expression;
 import dev.hedgerow.cypher.ast.Position;
+import dev.hedgerow.kernel.SameValue;
+import java.math.BigDecimal;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.regex.Pattern;
 
 /** Reads numbers and texts as the language writes them. */
@@ -14,6 +18,9 @@ final class Literals {
             Pattern.compile("([0-9]+\\.?|[0-9]*\\.[0-9]+)([eE][-+]?[0-9]+)?");
 
     private static final int NUMBER_MAX = 1_000;
+
+    private static final Pattern PLAIN =
+            Pattern.compile("-?[0-9_]{0,100}\\.[0-9_]{1,100}([eE][-+]?[0-9]{1,2})?");
 
     private Literals() {}
 
@@ -56,6 +63,23 @@ final class Literals {
                     position, "%s is out of range for a floating-point number.".formatted(text));
         }
         return value;
+    }
+
+    /**
+     * A number as an expression. A float keeps the digits that it loses, for a decimal property.
+     */
+    static Expression numeric(String text, Position position) {
+        Object value = number(text, position);
+        if (value instanceof Double real
+                && text.length() > SameValue.FLOAT_DIGITS
+                && PLAIN.matcher(text).matches()) {
+            var exact = new BigDecimal(text.replace("_", ""));
+            if (SameValue.decimal(real).compareTo(exact) != 0) {
+                return new Expression.FunctionCall(
+                        "tofloat", false, List.of(new Expression.Literal(exact)), position);
+            }
+        }
+        return new Expression.Literal(value);
     }
 
     /**

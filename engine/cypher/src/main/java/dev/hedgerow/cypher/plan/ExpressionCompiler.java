@@ -120,9 +120,12 @@ final class ExpressionCompiler {
         boolean outermost = !inConstant && ConstantEvaluator.isConstant(expression);
         inConstant |= outermost;
         Evaluator evaluator = evaluator(expression, scope, reads);
-        boolean keep = inConstant && ConstantEvaluator.needsWork(expression);
+        boolean converts = ConstantEvaluator.isConversion(expression);
+        boolean keep = converts || (inConstant && ConstantEvaluator.needsWork(expression));
         inConstant &= !outermost;
-        return keep ? new ConstantEvaluator(context.constant(), evaluator, false) : evaluator;
+        return keep
+                ? new ConstantEvaluator(context.constant(), evaluator, false, converts)
+                : evaluator;
     }
 
     private Evaluator evaluator(Expression expression, Scope scope, BitSet reads) {

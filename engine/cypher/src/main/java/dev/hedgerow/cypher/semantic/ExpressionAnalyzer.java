@@ -140,6 +140,11 @@ final class ExpressionAnalyzer {
             }
             case Subquery subquery -> subquery(subquery, variables, condition);
         }
+        if (expression instanceof FunctionCall call) {
+            schema.coercions().called(call);
+        } else if (expression != null && !(expression instanceof MapLiteral)) {
+            schema.coercions().compared(expression, variables);
+        }
     }
 
     private void comparison(Comparison comparison, Variables variables) {

@@ -2,8 +2,6 @@ package dev.hedgerow.cypher.semantic;
 
 import dev.hedgerow.cypher.Notification;
 import dev.hedgerow.cypher.ast.Position;
-import java.time.ZoneOffset;
-import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,7 +20,7 @@ record Mismatch(Side left, String operator, Side right, Position position) {
     private static final List<String> EQUALITIES = List.of("=", "<>", "IN");
     private static final List<String> ORDERS = List.of("<", "<=", ">", ">=");
     private static final Pattern UUID =
-            Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
+            Pattern.compile("(?i)[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
     private static final Map<String, String> FROM_STRING =
             Map.of(
                     "INTEGER", "toInteger",
@@ -137,8 +135,10 @@ record Mismatch(Side left, String operator, Side right, Position position) {
         };
     }
 
-    private static boolean isSame(Shape.Type one, Shape.Type other) {
-        return one.name().equals(other.name()) || (one.isNumber() && other.isNumber());
+    static boolean isSame(Shape.Type one, Shape.Type other) {
+        return one.name().equals(other.name())
+                || (one.declared().startsWith("Vector") && other.name().equals("LIST"))
+                || (one.isNumber() && other.isNumber());
     }
 
     /** Whether a property can equal a constant of its own Cypher type. */
@@ -152,8 +152,6 @@ record Mismatch(Side left, String operator, Side right, Position position) {
                     (", " + declared.substring(5, declared.length() - 1) + ", ")
                             .contains(", " + text + ", ");
             case String text when declared.equals("Uuid") -> UUID.matcher(text).matches();
-            case ZonedDateTime time when declared.equals("DateTime") ->
-                    time.getZone().equals(ZoneOffset.UTC);
             case null, default -> true;
         };
     }
@@ -163,14 +161,8 @@ record Mismatch(Side left, String operator, Side right, Position position) {
                 "%s has the type %s, and %s"
                         .formatted(left.subject(), property.declared(), right.subject());
         return switch (property.declared()) {
-            case "DateTime" ->
-                    "%s has a time zone other than Z, so %s. %s"
-                            .formatted(
-                                    other,
-                                    never(),
-                                    right.write("datetime({datetime: %s, timezone: 'Z'})"));
             case "Uuid" ->
-                    "%s is not a value of that type, so %s. Write a UUID in lower case, with hyphens."
+                    "%s is not a value of that type, so %s. Write a UUID with hyphens."
                             .formatted(other, never());
             default ->
                     "%s is not a value of that type, so %s. Write one of these values."

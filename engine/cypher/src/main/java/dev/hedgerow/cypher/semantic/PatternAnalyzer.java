@@ -198,6 +198,14 @@ final class PatternAnalyzer {
                 variables.declare(each.variable(), StaticType.RELATIONSHIP, each.position());
             }
             schema.declare(List.of(pattern), variables);
+            if (merge) {
+                pattern.nodes()
+                        .forEach(each ->
+                                schema.merged(each.variable(), each.properties(), variables));
+                pattern.relationships()
+                        .forEach(each ->
+                                schema.merged(each.variable(), each.properties(), variables));
+            }
             if (pattern.path() != null) {
                 variables.declare(pattern.path(), StaticType.PATH, pattern.position());
             }

@@ -37,7 +37,8 @@ public final class QueryAnalyzer {
             Warnings warnings,
             UsedProperties properties,
             List<BatchScope> batches,
-            Set<Procedure.Mode> calls) {}
+            Set<Procedure.Mode> calls,
+            Coercions coercions) {}
 
     /**
      * The variables before a {@code CALL { … } IN TRANSACTIONS}, and the columns of its subquery.
@@ -63,11 +64,19 @@ public final class QueryAnalyzer {
             Query query, GraphVocabulary vocabulary, Procedures procedures, Budget budget) {
         var analyzer = new QueryAnalyzer(vocabulary, procedures, budget);
         analyzer.query(query, _ -> new Variables(), Place.QUERY);
+        Coercions coercions = analyzer.schema.coercions();
         return new Analysis(
                 analyzer.names.warnings(analyzer.schema),
                 analyzer.names.properties(),
-                List.copyOf(analyzer.batches),
-                analyzer.procedures.modes());
+                analyzer.batches.stream()
+                        .map(each ->
+                                new BatchScope(
+                                        coercions.applyTo(each.clause()),
+                                        each.variables(),
+                                        each.columns()))
+                        .toList(),
+                analyzer.procedures.modes(),
+                coercions);
     }
 
     PatternAnalyzer patterns() {

@@ -44,6 +44,7 @@ final class SchemaCheck {
 
     private final TypeGraph schema;
     private final Shapes shapes;
+    private final Coercions coercions;
 
     /** By message, because some expressions are checked twice. */
     private final Map<String, Notification> found = new LinkedHashMap<>();
@@ -53,6 +54,11 @@ final class SchemaCheck {
     SchemaCheck(GraphVocabulary vocabulary, Budget budget) {
         this.schema = new TypeGraph(vocabulary, budget);
         this.shapes = new Shapes(schema, budget);
+        this.coercions = new Coercions(vocabulary, schema, shapes);
+    }
+
+    Coercions coercions() {
+        return coercions;
     }
 
     Shapes shapes() {
@@ -181,13 +187,24 @@ final class SchemaCheck {
             String variable, @Nullable Expression properties, Position at, Variables known) {
         Shape shape = known.shape(variable);
         if ((shape instanceof Shape.ListOf ? shape.element() : shape) instanceof Entity entity
-                && properties instanceof Expression.MapLiteral(var entries)) {
-            entries.forEach((name, value) -> {
-                property(entity, name, at);
-                String owner = variable.startsWith(" ") ? names(entity) : variable;
-                var stored = new Side(owner + "." + name, schema.property(entity, name), false);
-                compare(stored, "=", side(value, known), at);
-            });
+                && properties instanceof Expression.MapLiteral map) {
+            coercions.matched(entity, map, false, known);
+            map.entries()
+                    .forEach((name, value) -> {
+                        property(entity, name, at);
+                        String owner = variable.startsWith(" ") ? names(entity) : variable;
+                        var stored =
+                                new Side(owner + "." + name, schema.property(entity, name), false);
+                        compare(stored, "=", side(value, known), at);
+                    });
+        }
+    }
+
+    /** Notes the properties that a {@code MERGE} searches for. */
+    void merged(String variable, @Nullable Expression properties, Variables known) {
+        if (known.shape(variable) instanceof Entity entity
+                && properties instanceof Expression.MapLiteral map) {
+            coercions.matched(entity, map, true, known);
         }
     }
 

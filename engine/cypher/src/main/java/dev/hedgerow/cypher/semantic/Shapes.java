@@ -8,8 +8,6 @@ import dev.hedgerow.cypher.ast.Expression.Literal;
 import dev.hedgerow.cypher.ast.UnaryOperator;
 import dev.hedgerow.cypher.function.FunctionLibrary;
 import dev.hedgerow.cypher.value.Budget;
-import java.time.ZonedDateTime;
-import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -84,6 +82,9 @@ record Shapes(TypeGraph schema, Budget budget) {
 
     private Shape call(FunctionCall call, Variables variables) {
         List<Expression> arguments = call.arguments();
+        if (Coercions.digits(call, schema.vocabulary()).isPresent()) {
+            return Shape.named("DECIMAL");
+        }
         return switch (call.name()) {
             case "min", "max", "coalesce" -> any(arguments, variables);
             case "collect" -> list(any(arguments, variables));
@@ -94,23 +95,12 @@ record Shapes(TypeGraph schema, Budget budget) {
             case "split", "labels", "keys" -> list(Shape.named("STRING"));
             case "nodes" -> list(schema.all(true));
             case "relationships" -> list(schema.all(false));
-            case "datetime" -> datetime(arguments);
+            case "datetime" -> Shape.named("ZONED DATETIME");
             default ->
                     FunctionLibrary.signature(call.name())
                             .map(each -> result(call.name(), each.resultType()))
                             .orElse(Shape.UNKNOWN);
         };
-    }
-
-    private static Shape datetime(List<Expression> arguments) {
-        try {
-            if (arguments.size() == 1 && arguments.getFirst() instanceof Literal(String text)) {
-                return constant(ZonedDateTime.parse(text));
-            }
-        } catch (DateTimeParseException _) {
-            // Cypher has more formats, of which only the type is known here.
-        }
-        return Shape.named("ZONED DATETIME");
     }
 
     /** The shape of what a function or procedure declares. APOC has entities outside the schema. */
@@ -140,7 +130,11 @@ record Shapes(TypeGraph schema, Budget budget) {
                         || operation.operator() == BinaryOperator.SUBTRACT;
         return shifts && is(left, Shapes::isDated) && is(right, it -> it.name().equals("DURATION"))
                 ? left.types(Map.of()).stream()
-                        .map(each -> Shape.named(each.name()))
+                        .<Shape>map(each ->
+                                new Shape.Simple(
+                                        List.of(
+                                                new Shape.Type(
+                                                        each.name(), each.declared(), null))))
                         .reduce(Shape::or)
                         .orElseThrow()
                 : Shape.UNKNOWN;

@@ -36,6 +36,10 @@ final class TypeGraph {
         this.labels = vocabulary.labelsByNodeType();
     }
 
+    GraphVocabulary vocabulary() {
+        return vocabulary;
+    }
+
     /** Whether no type is declared, as in an open graph. */
     boolean isEmpty() {
         return labels.isEmpty();

@@ -4,6 +4,7 @@ import dev.hedgerow.files.JsonTree;
 import dev.hedgerow.files.RealList;
 import dev.hedgerow.kernel.DurationValue;
 import dev.hedgerow.kernel.FloatList;
+import dev.hedgerow.kernel.SameValue;
 import dev.hedgerow.kernel.TaggedJson;
 import dev.hedgerow.kernel.VectorValue;
 import dev.hedgerow.schema.OpenValues;
@@ -21,9 +22,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OpenJson {
     private static final long SAFE_MAX = 1L << 53;
-
-    /** A decimal with at most so many digits reads back equal from a double. */
-    private static final int FLOAT_DIGITS = 15;
 
     private OpenJson() {}
 
@@ -114,12 +112,10 @@ public final class OpenJson {
                                     .formatted(number));
             case BigDecimal number
                     when !Double.isFinite(number.doubleValue())
-                            || (number.precision() > FLOAT_DIGITS
+                            || (number.precision() > SameValue.FLOAT_DIGITS
                                     && BigDecimal.valueOf(number.doubleValue()).compareTo(number)
                                             != 0) ->
-                    throw new IllegalArgumentException(
-                            "the decimal %.60s, because an open graph would round it to a float"
-                                    .formatted(number));
+                    throw rounded(number);
             case RealList reals -> reals;
             case List<?> list -> {
                 List<?> all = list.stream().map(OpenJson::exact).map(OpenJson::value).toList();
@@ -142,6 +138,10 @@ public final class OpenJson {
             case null -> throw new IllegalArgumentException("a list that contains null");
             case Integer number -> number.longValue();
             case BigInteger number -> number.longValueExact();
+            case BigDecimal number
+                    when number.precision() > SameValue.FLOAT_DIGITS
+                            && !SameValue.isFloat(number) ->
+                    throw rounded(number);
             case BigDecimal _, Float _ -> Double.valueOf(raw.toString());
 
             case RealList reals -> new FloatList(reals.toDoubles());
@@ -159,5 +159,11 @@ public final class OpenJson {
             throw new IllegalArgumentException(
                     "an invalid value (%.200s)".formatted(e.getMessage()), e);
         }
+    }
+
+    private static IllegalArgumentException rounded(BigDecimal number) {
+        return new IllegalArgumentException(
+                "the decimal %.60s, because an open graph would round it to a float"
+                        .formatted(number));
     }
 }

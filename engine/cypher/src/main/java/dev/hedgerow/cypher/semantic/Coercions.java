@@ -1,0 +1,275 @@
+package dev.hedgerow.cypher.semantic;
+
+import dev.hedgerow.cypher.GraphVocabulary;
+import dev.hedgerow.cypher.ValueTypes;
+import dev.hedgerow.cypher.ast.BinaryOperator;
+import dev.hedgerow.cypher.ast.Expression;
+import dev.hedgerow.cypher.ast.Expression.BinaryOperation;
+import dev.hedgerow.cypher.ast.Expression.CaseExpression;
+import dev.hedgerow.cypher.ast.Expression.Comparison;
+import dev.hedgerow.cypher.ast.Expression.FunctionCall;
+import dev.hedgerow.cypher.ast.Expression.Literal;
+import dev.hedgerow.cypher.ast.Expression.MapLiteral;
+import dev.hedgerow.cypher.ast.Position;
+import dev.hedgerow.cypher.ast.QueryTree;
+import dev.hedgerow.cypher.function.FunctionLibrary;
+import dev.hedgerow.cypher.value.Coercion;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes a query find what it has written: a value that meets a typed property is first converted as
+ * a write to that property would convert it. The analysis notes the places, and {@link #applyTo}
+ * rewrites them. The property's side stays as it is, so indexes still serve it.
+ *
+ * <p>A comparison converts only within a type of Cypher, because {@link Mismatch} explains the
+ * others. {@code MERGE} converts whatever a write accepts, or it would create a row each time.
+ */
+public final class Coercions {
+    private static final Set<String> NUMBERS = Set.of("INTEGER", "FLOAT", "DECIMAL");
+    private static final String TIME = "DateTime";
+
+    private final GraphVocabulary vocabulary;
+    private final TypeGraph schema;
+    private final Shapes shapes;
+
+    /** By {@link #identity}, the conversion of each of the {@link #operands}. */
+    private final IdentityHashMap<Object, List<Optional<Coercion>>> noted = new IdentityHashMap<>();
+
+    /** For what repeats a column in ORDER BY or WHERE, and is not analysed again. */
+    private final Map<Expression, List<Optional<Coercion>>> byStructure = new HashMap<>();
+
+    private boolean isEmpty = true;
+
+    Coercions(GraphVocabulary vocabulary, TypeGraph schema, Shapes shapes) {
+        this.vocabulary = vocabulary;
+        this.schema = schema;
+        this.shapes = shapes;
+    }
+
+    /** The analysis copies expressions, but keeps their positions and patterns. */
+    private static Object identity(Expression node) {
+        return switch (node) {
+            case Comparison comparison -> comparison.position();
+            case BinaryOperation operation -> operation.position();
+            case CaseExpression cases when cases.subject() != null ->
+                    ExpressionPositions.of(cases.subject());
+            default -> node;
+        };
+    }
+
+    /** Empty if the node compares nothing. */
+    private static List<Expression> operands(Expression node) {
+        return switch (node) {
+            case Comparison comparison -> comparison.terms();
+            case BinaryOperation(var operator, Expression left, Expression right, _)
+                    when operator == BinaryOperator.IN ->
+                    List.of(left, right);
+            case CaseExpression cases when cases.subject() != null ->
+                    Stream.concat(
+                                    Stream.of(cases.subject()),
+                                    cases.branches().stream().map(CaseExpression.Branch::condition))
+                            .toList();
+            case MapLiteral map -> List.copyOf(map.entries().values());
+            default -> List.of();
+        };
+    }
+
+    /** Notes a chain of comparisons, IN, or CASE with a subject. */
+    void compared(Expression node, Variables variables) {
+        List<Expression> operands = schema.isEmpty() ? List.of() : operands(node);
+        var all = new ArrayList<Optional<Coercion>>();
+        for (int i = 0; i < operands.size(); i++) {
+            Shape own = shapes.of(operands.get(i), variables);
+            // A side that is only in part a property, as with coalesce, is converted too.
+            all.add(
+                    (node instanceof CaseExpression ? Stream.of(0) : Stream.of(i - 1, i + 1, i))
+                            .filter(other -> other >= 0 && other < operands.size())
+                            .flatMap(other ->
+                                    toward(stored(operands.get(other), variables), own).stream())
+                            .findFirst());
+        }
+        note(node, all);
+    }
+
+    /** A property of what may be any entity counts as a time if a type declares it as one. */
+    private Shape stored(Expression operand, Variables variables) {
+        if (operand instanceof Expression.PropertyAccess(Expression target, String name, _)
+                && shapes.of(target, variables) instanceof Shape.Unknown
+                && Stream.of(true, false)
+                        .flatMap(isNode ->
+                                declared(schema.property(schema.all(isNode), name)).stream())
+                        .anyMatch(type -> type.declared().equals(TIME))) {
+            return Shape.declared(TIME);
+        }
+        return shapes.of(operand, variables);
+    }
+
+    /** Notes the properties of a pattern. */
+    void matched(Shape.Entity entity, MapLiteral properties, boolean merges, Variables variables) {
+        var all = new ArrayList<Optional<Coercion>>();
+        properties
+                .entries()
+                .forEach((name, value) -> {
+                    Shape property = schema.property(entity, name);
+                    List<Shape.Type> types = declared(property);
+                    all.add(
+                            merges
+                                            && types.size() == 1
+                                            && !types.getFirst().declared().equals("String")
+                                    ? Optional.of(
+                                            new Coercion(
+                                                    types.getFirst().declared(),
+                                                    vocabulary.conversion(
+                                                            types.getFirst().declared())))
+                                    : toward(property, shapes.of(value, variables)));
+                });
+        note(properties, all);
+    }
+
+    private void note(Expression node, List<Optional<Coercion>> all) {
+        if (all.stream().anyMatch(Optional::isPresent)) {
+            isEmpty = false;
+            byStructure.putIfAbsent(node, all);
+        }
+        if (!all.isEmpty()) {
+            noted.put(identity(node), all);
+        }
+    }
+
+    /** Notes a call, which can be a literal with more digits than a float has. */
+    void called(FunctionCall call) {
+        isEmpty &= digits(call, vocabulary).isEmpty();
+    }
+
+    /** Such a literal is a decimal in a graph that has decimals. */
+    static Optional<BigDecimal> digits(Expression node, GraphVocabulary vocabulary) {
+        return node instanceof FunctionCall(String name, _, List<Expression> arguments, _)
+                        && name.equals(FunctionLibrary.LONG_FLOAT)
+                        && arguments.getFirst() instanceof Literal(BigDecimal number)
+                        && vocabulary.hasDecimals()
+                ? Optional.of(number)
+                : Optional.empty();
+    }
+
+    /** The types of a shape, or of its elements, that come from the schema. */
+    private static List<Shape.Type> declared(Shape shape) {
+        return types(shape).stream().filter(each -> !each.declared().isEmpty()).toList();
+    }
+
+    private static List<Shape.Type> types(Shape shape) {
+        return (shape instanceof Shape.ListOf ? shape.element() : shape).types(Map.of());
+    }
+
+    /** How a value is converted for a comparison with a property; empty if it need not be. */
+    private Optional<Coercion> toward(Shape property, Shape value) {
+        List<Shape.Type> targets = declared(property);
+        List<Shape.Type> own = types(value);
+        if (!own.isEmpty() && declared(value).size() == own.size()) {
+            return Optional.empty();
+        }
+        return targets.stream()
+                .filter(type ->
+                        switch (type.declared()) {
+                            case TIME, "Uuid", "F32" -> true;
+                            case "F64" ->
+                                    own.isEmpty()
+                                            || own.stream()
+                                                    .anyMatch(
+                                                            each -> each.name().equals("DECIMAL"));
+                            default -> type.name().equals("VECTOR");
+                        })
+                // Another type of the same name must not see the converted value.
+                .filter(type ->
+                        targets.stream()
+                                .allMatch(
+                                        each -> each.equals(type) || !Mismatch.isSame(each, type)))
+                .findFirst()
+                .map(this::withinType);
+    }
+
+    private Coercion withinType(Shape.Type target) {
+        String type = target.name();
+        UnaryOperator<Object> conversion = vocabulary.conversion(target.declared());
+        return new Coercion(
+                target.declared(),
+                value -> {
+                    String own = ValueTypes.name(value);
+                    return own.equals(type)
+                                    || value instanceof List
+                                    || (NUMBERS.contains(own) && NUMBERS.contains(type))
+                            ? conversion.apply(value)
+                            : value;
+                });
+    }
+
+    /** The query or clause with the conversions. */
+    public <T> T applyTo(T tree) {
+        return isEmpty ? tree : QueryTree.replace(tree, this::rewritten);
+    }
+
+    private Expression rewritten(Expression original, Expression copy) {
+        List<Expression> operands = new ArrayList<>(operands(copy));
+        List<Optional<Coercion>> all = noted.get(identity(original));
+        if (all == null && !(original instanceof MapLiteral)) {
+            all = byStructure.get(original);
+        }
+        if (all == null || all.size() != operands.size()) {
+            return digits(copy, vocabulary).<Expression>map(Literal::new).orElse(copy);
+        }
+        for (int i = 0; i < operands.size(); i++) {
+            operands.set(i, converted(operands.get(i), all.get(i).orElse(null)));
+        }
+        return with(copy, operands);
+    }
+
+    private static Expression converted(Expression value, @Nullable Coercion coercion) {
+        if (coercion == null) {
+            return value;
+        }
+        if (value instanceof Literal(Object constant)) {
+            Object result = coercion.apply(constant);
+            if (result == null || result instanceof Number || result instanceof String) {
+                return new Literal(result);
+            }
+        }
+        return new FunctionCall(
+                FunctionLibrary.AS_STORED,
+                false,
+                List.of(value, new Literal(coercion)),
+                Position.START);
+    }
+
+    private static Expression with(Expression node, List<Expression> operands) {
+        return switch (node) {
+            case Comparison(_, var operators, Position at) ->
+                    new Comparison(operands, operators, at);
+            case BinaryOperation(var operator, _, _, Position at) ->
+                    new BinaryOperation(operator, operands.getFirst(), operands.getLast(), at);
+            case CaseExpression(_, var branches, Expression otherwise) -> {
+                var all = new ArrayList<CaseExpression.Branch>();
+                branches.forEach(each ->
+                        all.add(
+                                new CaseExpression.Branch(
+                                        operands.get(all.size() + 1), each.result())));
+                yield new CaseExpression(operands.getFirst(), all, otherwise);
+            }
+            case MapLiteral(var entries) -> {
+                var all = new LinkedHashMap<String, Expression>();
+                entries.keySet().forEach(name -> all.put(name, operands.get(all.size())));
+                yield new MapLiteral(all);
+            }
+            default -> node;
+        };
+    }
+}
