@@ -10,6 +10,7 @@ from typing import Any
 from urllib.parse import urlsplit
 
 from . import _platform, _registry
+from ._display import command
 from ._login import Login, login_file, read
 from .errors import AccessError, InvalidRequestError, UnavailableError
 
@@ -103,7 +104,8 @@ def _find(
         raise UnavailableError(
             f"No server runs on the data directory {data}",
             code="unavailable",
-            fix=f"start it with 'hedgerow up --data {data}', or connect as the user who runs it",
+            fix=f"start it with {command('up', '--data', data)}, "
+            "or connect as the user who runs it",
         )
     return Address((DEFAULT_URL,), token)
 

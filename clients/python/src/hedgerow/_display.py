@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import functools
 import re
+import shlex
 from collections.abc import Callable, Iterable, Sequence
 from html import escape
 from typing import Any
@@ -25,6 +26,12 @@ def plain(text: str) -> str:
 def plain_lines(document: str) -> str:
     """The same for each line of a text whose strings the server has quoted or escaped."""
     return "\n".join(map(plain, document.split("\n")))
+
+
+def command(*words: object) -> str:
+    """A command line of ``hedgerow`` within a sentence, which a user can paste into a shell."""
+    line = shlex.join(["hedgerow", *map(str, words)])
+    return f"`{line}`" if "'" in line else f"'{line}'"
 
 
 def one_line[T](method: Callable[[T], str]) -> Callable[[T], str]:

@@ -14,11 +14,10 @@ from typing import Any
 from urllib.parse import urlencode
 
 from . import _platform
-from ._display import plain
+from ._display import command, plain
 from .errors import AccessError, HedgerowError, UnavailableError
 
 _ENDED = "Your sign-in has expired or was revoked"
-_AGAIN = "use 'hedgerow auth login {}' again, or 'hedgerow auth logout'"
 _MARGIN_SECONDS = 20
 _renewal = threading.Lock()
 
@@ -72,7 +71,7 @@ class Login:
             # The series changes with a logout, which must also end a login that was replaced.
             is_signed_out = not saved or saved.get("series") != login.get("series")
             if is_signed_out or (has_expired and not login.get("refresh")):
-                raise AccessError(_ENDED, code="unauthenticated", fix=_AGAIN.format(self.url))
+                raise AccessError(_ENDED, code="unauthenticated", fix=_again(self.url))
             if has_expired:
                 refresh = login["refresh"]
                 tokens = _post(
@@ -99,7 +98,7 @@ def explained(error: HedgerowError, tokens: Callable[[], str] | None) -> Hedgero
     return AccessError(
         message,
         code=error.code,
-        fix=_AGAIN.format(tokens.url),
+        fix=_again(tokens.url),
         idempotency_key=error.idempotency_key,
         status=error.status,
     )
@@ -166,5 +165,9 @@ def _refused(reason: str, url: str) -> AccessError:
     return AccessError(
         f"Sign-in failed: {reason}",
         code="unauthenticated",
-        fix=_AGAIN.format(url),
+        fix=_again(url),
     )
+
+
+def _again(url: str) -> str:
+    return f"use {command('auth', 'login', url)} again, or 'hedgerow auth logout'"

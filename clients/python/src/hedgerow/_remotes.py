@@ -6,6 +6,7 @@ import os
 import re
 from pathlib import Path
 
+from ._display import command
 from ._login import Login, login_file, read
 from ._transport import Transport
 from .errors import AccessError
@@ -50,6 +51,6 @@ def _require_confirmed(server: Transport, origin: str, credential: str) -> None:
             f"The server {urls} would get {credential} for the origin {origin}, "
             "and could act as you there",
             code="forbidden",
-            fix=f"if you trust it, run 'hedgerow auth forward {origin} --url {urls}' once, "
-            "or pass a token",
+            fix=f"if you trust it, run {command('auth', 'forward', origin, '--url', urls)} "
+            "once, or pass a token",
         )

@@ -7,7 +7,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -147,15 +146,14 @@ public record SchemaAdvice(String command, Optional<String> graph, List<String> 
 
     private String suggestion() {
         // A name from a file must not become an option.
-        String start = arguments.stream().anyMatch(word -> word.startsWith("-")) ? " -- " : " ";
-        return "%s it, use `hedgerow schema %s %s%s%s`"
+        List<String> start =
+                arguments.stream().anyMatch(word -> word.startsWith("-"))
+                        ? List.of("--")
+                        : List.of();
+        return "%s it, use `%s`"
                 .formatted(
                         command.equals(RELAX) ? "allow" : "add",
-                        command,
-                        ShellWords.quoted(graph.orElseThrow()),
-                        start,
-                        arguments.stream()
-                                .map(ShellWords::quoted)
-                                .collect(Collectors.joining(" ")));
+                        ShellWords.of(
+                                "hedgerow schema", command, graph.orElseThrow(), start, arguments));
     }
 }

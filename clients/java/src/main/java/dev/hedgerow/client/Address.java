@@ -3,6 +3,7 @@ package dev.hedgerow.client;
 import dev.hedgerow.client.http.RunningServer;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.Platform;
+import dev.hedgerow.kernel.ShellWords;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -152,8 +153,11 @@ public record Address(List<URI> urls, Optional<String> token, TrustedCertificate
             // another server may listen at the default address, with other data
             throw ClientException.local(
                     Failure.UNAVAILABLE,
-                    "No server is running on the data directory %1$s: start it with 'hedgerow up --data %1$s', or use --open %1$s. Only servers with the same user and HOME are detected"
-                            .formatted(data.orElseThrow()));
+                    "No server is running on the data directory %s: start it with %s, or use %s. Only servers with the same user and HOME are detected"
+                            .formatted(
+                                    data.orElseThrow(),
+                                    ShellWords.cited("hedgerow up --data", data.orElseThrow()),
+                                    ShellWords.of("--open", data.orElseThrow())));
         }
         if (running.isEmpty()) {
             return new Address(DEFAULT_URL, token);

@@ -5,6 +5,7 @@ import dev.hedgerow.cells.CellStatus;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.InstanceId;
+import dev.hedgerow.kernel.ShellWords;
 import dev.hedgerow.kernel.VolumeId;
 import java.time.Duration;
 import java.time.Instant;
@@ -62,8 +63,11 @@ public record Inventory(
             } else if (machine.isStopped()
                     && own.stream().anyMatch(disk -> cellOf(disk.id()).isPresent())) {
                 problems.add(
-                        "The instance %s hosts a cell but is stopped: start it, or run 'hedgerow fleet instance replace %<s'"
-                                .formatted(machine.id()));
+                        "The instance %s hosts a cell but is stopped: start it, or run %s"
+                                .formatted(
+                                        machine.id(),
+                                        ShellWords.cited(
+                                                "hedgerow fleet instance replace", machine.id())));
             }
         }
         disks.stream()
@@ -72,14 +76,16 @@ public record Inventory(
                         cellOf(disk.id())
                                 .ifPresent(cell ->
                                         problems.add(
-                                                "The volume %s of the cell %s has no instance: run 'hedgerow fleet instance replace %s'"
+                                                "The volume %s of the cell %s has no instance: run %s"
                                                         .formatted(
                                                                 disk.id(),
                                                                 cell.cell().name(),
-                                                                cell.report()
-                                                                        .members()
-                                                                        .getFirst()
-                                                                        .instance()))));
+                                                                ShellWords.cited(
+                                                                        "hedgerow fleet instance replace",
+                                                                        cell.report()
+                                                                                .members()
+                                                                                .getFirst()
+                                                                                .instance())))));
         return problems;
     }
 

@@ -4,6 +4,7 @@ import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ShellWords;
 import dev.hedgerow.operations.Steps;
 import java.time.Duration;
 import java.util.Optional;
@@ -65,7 +66,10 @@ record Poll(Provider provider, Clock clock, Steps steps) {
     private HedgerowException failure(Failure code, String problem, String reason) {
         return HedgerowException.of(
                 code,
-                "%s (%s). Remove the cause, and continue with 'hedgerow operation retry %s'"
-                        .formatted(problem, reason, steps.id()));
+                "%s (%s). Remove the cause, and continue with %s"
+                        .formatted(
+                                problem,
+                                reason,
+                                ShellWords.cited("hedgerow operation retry", steps.id())));
     }
 }

@@ -2,6 +2,7 @@ package dev.hedgerow.archives;
 
 import dev.hedgerow.core.route.JsonRecords;
 import dev.hedgerow.egress.Egress;
+import dev.hedgerow.kernel.ShellWords;
 import dev.hedgerow.store.Store;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -46,7 +47,7 @@ public record ArchiveSettings(
     private List<String> missingIn(Egress.Archive archive) {
         var flags = new ArrayList<String>();
         if (!location.equals(archive.address())) {
-            location.ifPresent(each -> flags.add("--archive-location " + each));
+            location.ifPresent(each -> flags.add(ShellWords.of("--archive-location", each)));
         }
         if (archive.backupInterval().isEmpty()) {
             interval.ifPresent(

@@ -11,6 +11,7 @@ import dev.hedgerow.graph.Node;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ShellWords;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.NodeType;
@@ -88,14 +89,14 @@ record Divergence(
         return HedgerowException.of(
                 Failure.CONFIRMATION_REQUIRED,
                 ("%s. A rebuild would make these changes: %s. Annotations that it would delete: %,d."
-                                + " If this is the right database, run 'hedgerow source confirm %s'; if not, correct that and resume the source")
+                                + " If this is the right database, run %s; if not, correct that and resume the source")
                         .formatted(
                                 doubt.isAnother()
                                         ? "The address leads to another database than the graph was built from"
                                         : "The database lacks rows that have annotations, and after a restore, a failover or an upgrade it cannot prove that the application has deleted them",
                                 summary(counts),
                                 doubt.annotations(),
-                                graph.entry().name()));
+                                ShellWords.cited("hedgerow source confirm", graph.entry().name())));
     }
 
     static String summary(Counts counts) {

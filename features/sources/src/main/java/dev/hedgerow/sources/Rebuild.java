@@ -20,6 +20,7 @@ import dev.hedgerow.graph.SchemaMigrationResult;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ShellWords;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.operations.Steps;
 import dev.hedgerow.schema.Schema;
@@ -272,10 +273,11 @@ final class Rebuild {
             throw HedgerowException.of(
                     Failure.MIGRATION_REQUIRED,
                     ("The source needs a migration: %s."
-                                    + " Run 'hedgerow source migrate %s' to apply it; earlier commits keep the values.")
+                                    + " Run %s to apply it; earlier commits keep the values.")
                             .formatted(
                                     drift.stream().limit(20).collect(Collectors.joining("; ")),
-                                    graph.entry().name()));
+                                    ShellWords.cited(
+                                            "hedgerow source migrate", graph.entry().name())));
         }
     }
 

@@ -19,6 +19,7 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Platform;
+import dev.hedgerow.kernel.ShellWords;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.sources.SourceStore.Fault;
@@ -173,8 +174,8 @@ final class SourceContext {
     }
 
     static String passwordAdvice(String address) {
-        return "set HEDGEROW_SOURCE_PASSWORD, and run 'hedgerow source password %s'"
-                .formatted(Passwords.connection(address));
+        return "set HEDGEROW_SOURCE_PASSWORD, and run "
+                + ShellWords.cited("hedgerow source password", Passwords.connection(address));
     }
 
     Connector unsealed(String address, String password) {
@@ -235,8 +236,13 @@ final class SourceContext {
             String consent =
                     SourceStore.DEPLOYED.find(reader, id).isPresent()
                             ? "set \"allowProtected\": true in its source file, and run 'hedgerow apply'"
-                            : "run 'hedgerow source add %s %s --replace --allow-protected'"
-                                    .formatted(name, source.get().address());
+                            : "run "
+                                    + ShellWords.cited(
+                                            "hedgerow source add",
+                                            name,
+                                            source.get().address(),
+                                            "--replace",
+                                            "--allow-protected");
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
                     "Cannot protect main of %s: that would pause its source. To let the source commit without reviews and approvals, first %s"

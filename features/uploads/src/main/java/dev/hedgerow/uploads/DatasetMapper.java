@@ -550,14 +550,14 @@ final class DatasetMapper implements TargetGraph {
             refuse(
                     table.name(),
                     known + "this file would be imported with a different key",
-                    "choose the identifying column with --key FILE=COLUMN; if it has another name, also map it with FILE:%s=COLUMN"
-                            .formatted(key.getFirst()));
+                    "choose the identifying column with --key FILE=COLUMN; if it has another name, also map it with "
+                            + ShellWords.quoted("FILE:%s=COLUMN".formatted(key.getFirst())));
         } else if (!isPositional && !supplied.containsAll(key)) {
             refuse(
                     table.name(),
                     known + "this file lacks a column for that key",
-                    "add the column, or map an existing one with FILE:%s=COLUMN"
-                            .formatted(key.getFirst()));
+                    "add the column, or map an existing one with "
+                            + ShellWords.quoted("FILE:%s=COLUMN".formatted(key.getFirst())));
         }
     }
 
@@ -655,8 +655,9 @@ final class DatasetMapper implements TargetGraph {
                             loss.table(),
                             "%s has values such as %s, whose decimal mark is unclear"
                                     .formatted(loss.column(), examples),
-                            "add --decimal-mark point or --decimal-mark comma, or widen the column to String with --string "
-                                    + ShellWords.quoted(
+                            "add --decimal-mark point or --decimal-mark comma, or widen the column to String with "
+                                    + ShellWords.of(
+                                            "--string",
                                             loss.table().split(", ", 2)[0] + "." + loss.column()));
             case NO_KEY ->
                     new Violation(

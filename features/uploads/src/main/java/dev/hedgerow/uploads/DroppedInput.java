@@ -1,6 +1,7 @@
 package dev.hedgerow.uploads;
 
 import dev.hedgerow.imports.RowProblem;
+import dev.hedgerow.kernel.ShellWords;
 import dev.hedgerow.kernel.Violation;
 import java.util.stream.Collectors;
 
@@ -32,7 +33,7 @@ final class DroppedInput {
                                     .formatted(problem.column(), examples),
                             problem.examples().stream()
                                     .filter(word -> !word.equals("NaN"))
-                                    .map(word -> "--null=" + word)
+                                    .map(word -> ShellWords.quoted("--null=" + word))
                                     .collect(
                                             Collectors.joining(
                                                     " ",

@@ -76,10 +76,9 @@ final class ImportQuestions {
      * @param value {@code dropped} or {@code kept}
      */
     static ImportAnswer answer(String subject, String value, String text) {
-        String word = subject + "=" + value;
         return new ImportAnswer(
                 text,
-                "--answer " + (word.matches("[\\w.,:=-]+") ? word : ShellWords.quoted(word)),
+                ShellWords.of("--answer", subject + "=" + value),
                 Map.of(subject, value),
                 Optional.empty());
     }
@@ -97,7 +96,8 @@ final class ImportQuestions {
     }
 
     static ImportAnswer dataset(String name, String text) {
-        return new ImportAnswer(text, "--dataset " + name, Map.of(), Optional.of(name));
+        return new ImportAnswer(
+                text, ShellWords.of("--dataset", name), Map.of(), Optional.of(name));
     }
 
     void ask(String subject, String text, List<ImportAnswer> answers) {

@@ -65,8 +65,9 @@ final class BadCells {
         String nulls =
                 Stream.concat(file.nulls().stream().sorted(), cells.stream())
                         .map(word ->
-                                (word.startsWith("-") ? "--null=" : "--null ")
-                                        + ShellWords.quoted(word))
+                                word.startsWith("-")
+                                        ? ShellWords.quoted("--null=" + word)
+                                        : ShellWords.of("--null", word))
                         .collect(Collectors.joining(" "));
         return cells.stream()
                 .findFirst()
@@ -82,10 +83,11 @@ final class BadCells {
                                                                 ? ""
                                                                 : "; %,d rows have such text"
                                                                         .formatted(rows)),
-                                        "to read the text as null, add %s. To keep it, widen the column to String with --string %s"
+                                        "to read the text as null, add %s. To keep it, widen the column to String with %s"
                                                 .formatted(
                                                         nulls,
-                                                        ShellWords.quoted(
+                                                        ShellWords.of(
+                                                                "--string",
                                                                 Parts.table(file.name())
                                                                         + "."
                                                                         + name)))

@@ -428,8 +428,8 @@ final class TableLayout {
         String other = end.by().map(_ -> end.target().key().getFirst().name()).orElse("COLUMN");
         String option =
                 "%s.%s=%s.%s".formatted(table.files().getFirst().name(), column, target, other);
-        return "%s refers to %s.%s; if it now has the values of another unique column, name that, as in --ref %s"
-                .formatted(column, target, end.property().name(), ShellWords.quoted(option));
+        return "%s refers to %s.%s; if it now has the values of another unique column, name that, as in %s"
+                .formatted(column, target, end.property().name(), ShellWords.of("--ref", option));
     }
 
     /** Whether a column refers to what is chosen, which can be nothing. */

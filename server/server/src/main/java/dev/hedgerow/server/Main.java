@@ -275,8 +275,8 @@ public final class Main {
             return url;
         }
         if (!Platform.printsToTerminal()) {
-            return "%s; for a sign-in link, run: hedgerow console --data %s"
-                    .formatted(url, ShellWords.quoted(configuration.data().toString()));
+            return "%s; for a sign-in link, run: %s"
+                    .formatted(url, ShellWords.of("hedgerow console --data", configuration.data()));
         }
         try {
             return "%s/#code=%s (once, within %d minutes)"

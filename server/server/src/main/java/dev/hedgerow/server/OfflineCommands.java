@@ -8,6 +8,7 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.LocalPaths;
 import dev.hedgerow.kernel.Platform;
 import dev.hedgerow.kernel.PrivateFolders;
+import dev.hedgerow.kernel.ShellWords;
 import dev.hedgerow.server.runtime.ClusterStart;
 import dev.hedgerow.server.runtime.ConfigurationPage;
 import dev.hedgerow.server.runtime.ConfigurationReader;
@@ -50,8 +51,7 @@ final class OfflineCommands {
             if (rest.size() != 3 || flag < 0 || flag == 2) {
                 throw HedgerowException.of(
                         Failure.INVALID_REQUEST,
-                        "Expected 'hedgerow %s --data DIR [%s | %s]'"
-                                .formatted(usage, KEEP, REVOKE));
+                        "Expected '%s --data DIR [%s | %s]'".formatted(usage, KEEP, REVOKE));
             }
             return new Restore(
                     LocalPaths.requireLocal(Path.of(rest.get(flag == 0 ? 2 : 0))),
@@ -88,7 +88,7 @@ In a fleet, or with an archive location: add --restore-as copy, or --restore-as 
     }
 
     private static String recover(List<String> words) {
-        Restore restore = Restore.parse(words, "cluster recover MEMBER_DIR");
+        Restore restore = Restore.parse(words, "hedgerow cluster recover MEMBER_DIR");
         ClusterRecovery.Result result =
                 RestoredDataFolder.recover(
                         restore.source(),
@@ -143,7 +143,8 @@ To make it the first member of a new cluster: hedgerow cluster init --data %s
                     "Expected 'hedgerow backup restore BACKUP --data DIR' or 'hedgerow backup check"
                             + " BACKUP'");
         }
-        Restore restore = Restore.parse(words.subList(1, words.size()), "backup restore BACKUP");
+        Restore restore =
+                Restore.parse(words.subList(1, words.size()), "hedgerow backup restore BACKUP");
         Backup backup =
                 RestoredDataFolder.restore(restore.source(), restore.data(), restore.credentials());
         return "Restored %,d bytes up to %s into %s%nNot carried over: later commits, erasures, tokens, revocations and other changes, and the server's settings.%n%s%s%s"
@@ -161,8 +162,8 @@ To make it the first member of a new cluster: hedgerow cluster init --data %s
     /** A warning about a backup that other users can read. */
     private static String warning(Path backup) {
         return PrivateFolders.isOpen(backup)
-                ? "\nOther users of this machine can read the backup, including its access keys. Run: chmod 700 "
-                        + backup
+                ? "\nOther users of this machine can read the backup, including its access keys. Run: "
+                        + ShellWords.of("chmod 700", backup)
                 : "";
     }
 
@@ -185,8 +186,11 @@ To make it the first member of a new cluster: hedgerow cluster init --data %s
                         parts[0],
                         Stream.of(parts).skip(1).findFirst(),
                         folder);
-        return "Fetched %s, %,d bytes. Continue with: hedgerow backup restore %s --data DIR"
-                .formatted(id, Backups.verify(folder).bytes(), folder);
+        return "Fetched %s, %,d bytes. Continue with: %s"
+                .formatted(
+                        id,
+                        Backups.verify(folder).bytes(),
+                        ShellWords.of("hedgerow backup restore", folder, "--data", "DIR"));
     }
 
     /** {@code config reference}, or {@code config show} with flags as of {@code up}. */

@@ -11,6 +11,7 @@ import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.InstanceId;
+import dev.hedgerow.kernel.ShellWords;
 import dev.hedgerow.raft.CertificateAuthority;
 import dev.hedgerow.raft.MemberCertificate;
 import dev.hedgerow.raft.RatisLog;
@@ -245,8 +246,12 @@ public final class Cluster {
                     || other.address().equals(request.address())) {
                 throw HedgerowException.of(
                         Failure.ALREADY_EXISTS,
-                        "The cluster already has a member %1$s at %2$s. If it is lost, run 'hedgerow cluster remove %1$s' first"
-                                .formatted(other.memberId(), other.address()));
+                        "The cluster already has a member %s at %s. If it is lost, run %s first"
+                                .formatted(
+                                        other.memberId(),
+                                        other.address(),
+                                        ShellWords.cited(
+                                                "hedgerow cluster remove", other.memberId())));
             }
         }
         records().useToken(request);

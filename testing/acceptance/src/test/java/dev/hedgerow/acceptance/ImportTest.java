@@ -31,7 +31,7 @@ import tools.jackson.databind.json.JsonMapper;
 @Timeout(300)
 @LongTier
 class ImportTest {
-    private static final Pattern QUERY = Pattern.compile("hedgerow query shop \"(.+)\"");
+    private static final Pattern QUERY = Pattern.compile("hedgerow query shop (['\"])(.+)\\1");
     private static final String REFERENCES =
             "MATCH (o:Order)-[:HasCustomer]->(c) RETURN o.order_id, c.customer_id ORDER BY o.order_id";
 
@@ -76,7 +76,7 @@ class ImportTest {
         assertThat(created.out()).contains("4 Customer, 3 HasCustomer, 3 Order");
         assertThat(folder.resolve("shop.pg")).content().contains("visits: I64?");
         Matcher query = QUERY.matcher(created.out());
-        assertThat(query.results().map(found -> found.group(1)).toList())
+        assertThat(query.results().map(found -> found.group(2)).toList())
                 .hasSize(3)
                 .allSatisfy(cypher -> {
                     assertThat(rows(cypher)).isNotEmpty();

@@ -5,6 +5,7 @@ import dev.hedgerow.api.UserEndpoints;
 import dev.hedgerow.cli.session.PlainCommand;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ShellWords;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -86,8 +87,8 @@ public final class PolicyCommands implements PlainCommand.Group {
                     changes.forEach(change -> session.print("It " + change));
                     session.print(
                             request.dryRun().orElse(false)
-                                    ? "Nothing was changed. Apply it with --if-version "
-                                            + policy.version()
+                                    ? "Nothing was changed. Apply it with "
+                                            + ShellWords.of("--if-version", policy.version())
                                     : "Applied version " + policy.version());
                 });
     }

@@ -9,6 +9,7 @@ import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.TextFormat;
 import dev.hedgerow.client.ClientException;
 import dev.hedgerow.kernel.Reason;
+import dev.hedgerow.kernel.ShellWords;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -38,8 +39,11 @@ public final class UserCommands implements PlainCommand.Group {
                 user,
                 _ ->
                         session.print(
-                                "Deleted the user %s. Remove the name from the policy. 'hedgerow audit --user %s' finds its entries."
-                                        .formatted(user.name(), user.id())));
+                                "Deleted the user %s. Remove the name from the policy. %s finds its entries."
+                                        .formatted(
+                                                user.name(),
+                                                ShellWords.cited(
+                                                        "hedgerow audit --user", user.id()))));
     }
 
     private static Table table(List<User> users) {

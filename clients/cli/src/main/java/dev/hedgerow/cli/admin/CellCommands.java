@@ -11,6 +11,7 @@ import dev.hedgerow.cli.session.PlainCommand;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.TextFormat;
+import dev.hedgerow.kernel.ShellWords;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -53,8 +54,9 @@ public final class CellCommands implements PlainCommand.Group {
         session.terminal()
                 .err()
                 .printf(
-                        "Created the cell %s. Within an hour, start its first server in a new directory:%n  hedgerow up --data %1$s --cell-token TOKEN%n",
-                        cell.name());
+                        "Created the cell %s. Within an hour, start its first server in a new directory:%n  %s%n",
+                        cell.name(),
+                        ShellWords.of("hedgerow up --data", cell.name(), "--cell-token", "TOKEN"));
     }
 
     public static Table table(List<Cell> cells) {

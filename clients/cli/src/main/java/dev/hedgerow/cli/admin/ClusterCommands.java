@@ -11,6 +11,7 @@ import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.TextFormat;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ShellWords;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -122,7 +123,7 @@ public final class ClusterCommands implements PlainCommand.Group {
     private void printToken(Cluster.JoinToken token) {
         String url = session.server().address().url().toString();
         session.print(
-                "hedgerow up --data DIR --join %s --join-token %s".formatted(url, token.token()));
+                ShellWords.of("hedgerow up --data DIR --join", url, "--join-token", token.token()));
         session.terminal()
                 .err()
                 .println(

@@ -12,6 +12,7 @@ import dev.hedgerow.client.HedgerowClient;
 import dev.hedgerow.client.Load;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ShellWords;
 import dev.hedgerow.schema.Schemas;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -152,8 +153,10 @@ final class ResultBranch {
                 && !server.operations().watch(operation.get(), _ -> {}).succeeded()) {
             throw HedgerowException.of(
                     Failure.SCHEMA_INVALID,
-                    "Cannot add the property '%s': see 'hedgerow operation show %s'"
-                            .formatted(property, operation.get()));
+                    "Cannot add the property '%s': see %s"
+                            .formatted(
+                                    property,
+                                    ShellWords.cited("hedgerow operation show", operation.get())));
         }
     }
 

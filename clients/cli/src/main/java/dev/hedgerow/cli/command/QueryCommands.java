@@ -56,8 +56,7 @@ public final class QueryCommands {
                     "The query must be Cypher, got the file %s. To run its query: %s < %s"
                             .formatted(
                                     source,
-                                    session.command(
-                                            "query " + ShellWords.quoted(address.address()) + " -"),
+                                    session.command("query", address.address(), "-"),
                                     ShellWords.quoted(source)));
         }
         Query query =

@@ -70,8 +70,14 @@ record ReviewChangeList(
         session.print(
                 "Leave some out: "
                         + session.command(
-                                "review leave-out %s %s ID… --if-version %s --reason TEXT"
-                                        .formatted(graph, review, version)));
+                                "review leave-out",
+                                graph,
+                                review,
+                                "ID…",
+                                "--if-version",
+                                version,
+                                "--reason",
+                                "TEXT"));
         if (entries(groups).anyMatch(ChangeView.Entry::erasable)) {
             session.print(
                     "  With --erase, a new fact is also removed from all commits and files. That is permanent.");
@@ -84,7 +90,7 @@ record ReviewChangeList(
 
     private String allChanges(ChangeView.Groups groups) {
         return (groups.next().isPresent() ? "There are more: " : "All values: ")
-                + session.command("review changes %s %s".formatted(graph, review))
+                + session.command("review changes", graph, review)
                 + since.map(_ -> " --since-last-review").orElse("")
                 + " [ID]";
     }
@@ -254,12 +260,14 @@ record ReviewChangeList(
                             .map(version ->
                                     "Merge the rest with: "
                                             + session.command(
-                                                    "review merge %s %s --if-version %s"
-                                                            .formatted(graph, review, version)))
+                                                    "review merge",
+                                                    graph,
+                                                    review,
+                                                    "--if-version",
+                                                    version))
                             .orElseGet(() ->
                                     "Read the rest with: "
-                                            + session.command(
-                                                    "review show %s %s".formatted(graph, review)));
+                                            + session.command("review show", graph, review));
             session.print(
                     "Left out %s. %s".formatted(TextFormat.plural(result.rows(), "row"), next));
             return;
@@ -330,8 +338,7 @@ record ReviewChangeList(
     String unifyStep(Review review) {
         return "Keep the colliding entities of both branches with: "
                 + session.command(
-                        "branch unify %s %s --into %s"
-                                .formatted(review.graph(), review.from(), review.into()));
+                        "branch unify", review.graph(), review.from(), "--into", review.into());
     }
 
     /** What a reviewer can do now. */
@@ -339,16 +346,22 @@ record ReviewChangeList(
         if (effect.openConflicts() > 0) {
             return "Resolve the conflicts in the console, or with: "
                     + session.command(
-                            "review resolve %s %s 'ENTITY[.PROPERTY]=ours|theirs|base|sum'…"
-                                    .formatted(review.graph(), review.id()));
+                            "review resolve",
+                            review.graph(),
+                            review.id(),
+                            "ENTITY[.PROPERTY]=ours|theirs|base|sum",
+                            "…");
         }
         if (!effect.violations().isEmpty()) {
             return "Cannot merge this review: change its conflict resolutions, or use 'hedgerow review request-changes'";
         }
         String merge =
                 session.command(
-                        "review merge %s %s --if-version %s"
-                                .formatted(review.graph(), review.id(), effect.version()));
+                        "review merge",
+                        review.graph(),
+                        review.id(),
+                        "--if-version",
+                        effect.version());
         if (effect.foreignCommits().isPresent()) {
             return "%s. An administrator can merge anyway: %s --reason TEXT"
                     .formatted(effect.foreignCommits().get(), merge);
@@ -360,13 +373,13 @@ record ReviewChangeList(
                 effect.failedChecks().size() > effect.checksNotRun().size()
                         ? "See the rows with "
                                 + session.quotedCommand(
-                                        "check run %s@%s".formatted(review.graph(), review.from()))
+                                        "check run", review.graph() + "@" + review.from())
                         : "A review runs the checks defined on %s: see %s"
                                 .formatted(
                                         review.into(),
                                         session.quotedCommand(
-                                                "check list %s@%s"
-                                                        .formatted(review.graph(), review.into())));
+                                                "check list",
+                                                review.graph() + "@" + review.into()));
         return effect.objection()
                 .orElse(
                         effect.failedChecks().isEmpty()

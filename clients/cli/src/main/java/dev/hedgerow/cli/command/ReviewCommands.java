@@ -47,8 +47,7 @@ public final class ReviewCommands implements PlainCommand.Group {
                 PlainCommand.of("update", ReviewEndpoints.UPDATE_REVIEW)
                         .saying(r ->
                                 "Added the newer facts. Read them with: "
-                                        + session.command(
-                                                "review show %s %s".formatted(r.graph(), r.id()))),
+                                        + session.command("review show", r.graph(), r.id())),
                 PlainCommand.of("feedback", ReviewEndpoints.SHOW_FEEDBACK)
                         .printing(new ReviewTimeline(session)::print),
                 PlainCommand.of("undo", ReviewEndpoints.UNDO_REVIEW)
@@ -262,11 +261,13 @@ public final class ReviewCommands implements PlainCommand.Group {
             session.print(
                     "Reject it with: "
                             + session.command(
-                                    "review close %s %s --if-version %s --message TEXT"
-                                            .formatted(
-                                                    review.graph(),
-                                                    review.id(),
-                                                    effect.version())));
+                                    "review close",
+                                    review.graph(),
+                                    review.id(),
+                                    "--if-version",
+                                    effect.version(),
+                                    "--message",
+                                    "TEXT"));
         }
     }
 
@@ -383,8 +384,7 @@ public final class ReviewCommands implements PlainCommand.Group {
                                     id,
                                     String.join(", ", sides.keySet()),
                                     session.quotedCommand(
-                                            "review show %s %s"
-                                                    .formatted(graphAddress.graph(), id))));
+                                            "review show", graphAddress.graph(), id)));
         }
         return session.answer(
                 graph.resolveReview(id, new Review.ResolveReview(resolutions)),
@@ -394,8 +394,7 @@ public final class ReviewCommands implements PlainCommand.Group {
                                         .formatted(
                                                 TextFormat.plural(resolutions.size(), "resolution"),
                                                 session.command(
-                                                        "review show %s %s"
-                                                                .formatted(r.graph(), r.id())))));
+                                                        "review show", r.graph(), r.id()))));
     }
 
     private static Map<String, String> sides(List<String> choices) {
@@ -527,12 +526,12 @@ public final class ReviewCommands implements PlainCommand.Group {
                                             .formatted(id, r.branch(), r.graph(), r.commit())));
         } catch (ClientException e) {
             if (!session.json() && !e.conflicts().isEmpty()) {
-                String review = graphAddress.graph() + " " + id;
+                List<Object> review = List.of(graphAddress.graph(), id);
                 session.print(
                         "List the conflicts with %s, and resolve them with %s"
                                 .formatted(
-                                        session.quotedCommand("review show " + review),
-                                        session.quotedCommand("review resolve " + review + " …")));
+                                        session.quotedCommand("review show", review),
+                                        session.quotedCommand("review resolve", review, "…")));
             }
             throw e;
         }

@@ -3,6 +3,7 @@ package dev.hedgerow.cli.command;
 import dev.hedgerow.api.Review;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.terminal.TextFormat;
+import java.util.List;
 
 /** Prints the conversation of a review. Texts are quoted, so that none can pose as an event. */
 record ReviewTimeline(Session session) {
@@ -55,7 +56,7 @@ record ReviewTimeline(Session session) {
     }
 
     void printNextSteps(Review review, Review.Effect effect, boolean isSince) {
-        String name = review.graph() + " " + review.id();
+        List<Object> name = List.of(review.graph(), review.id());
         review.newerFacts()
                 .ifPresent(count ->
                         session.print(
@@ -63,7 +64,7 @@ record ReviewTimeline(Session session) {
                                         .formatted(
                                                 review.author(),
                                                 TextFormat.plural(count, "more fact"),
-                                                session.command("review update " + name))));
+                                                session.command("review update", name))));
         review.lastReview()
                 .flatMap(id -> review.timeline().orElseThrow().get(id - 1).commit())
                 .filter(seen -> !isSince && !seen.equals(effect.fromCommit()))
@@ -71,10 +72,10 @@ record ReviewTimeline(Session session) {
                         session.print(
                                 "Only what is new to you: "
                                         + session.command(
-                                                "review show %s --since-last-review"
-                                                        .formatted(name))));
-        String seen = "%s --if-version %s -m TEXT".formatted(name, effect.version());
-        session.print("Comment: " + session.command("review comment " + seen) + " [--change ID]");
-        session.print("Request changes: " + session.command("review request-changes " + seen));
+                                                "review show", name, "--since-last-review")));
+        List<Object> seen = List.of("--if-version", effect.version(), "-m", "TEXT");
+        session.print(
+                "Comment: " + session.command("review comment", name, seen) + " [--change ID]");
+        session.print("Request changes: " + session.command("review request-changes", name, seen));
     }
 }

@@ -54,9 +54,10 @@ record RivalFacts(Session session, Review review) {
         session.print(
                 "    Choose it with: "
                         + session.command(
-                                "review resolve %s %s '%s=%s'"
-                                        .formatted(
-                                                review.graph(), review.id(), conflict.id(), side)));
+                                "review resolve",
+                                review.graph(),
+                                review.id(),
+                                conflict.id() + "=" + side));
     }
 
     /** The text of a whole fact, and then its scope, time and pin. */

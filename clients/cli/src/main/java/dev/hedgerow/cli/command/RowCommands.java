@@ -17,6 +17,7 @@ import dev.hedgerow.client.GraphClient;
 import dev.hedgerow.client.Load;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ShellWords;
 import dev.hedgerow.kernel.Violation;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -80,7 +81,7 @@ public final class RowCommands {
                     "--mode must be merge, replace or insert, got '%s'".formatted(mode));
         }
         if (sync && !mode.equals("merge")) {
-            throw UsageErrors.of("Cannot combine --sync with --mode " + mode);
+            throw UsageErrors.of("Cannot combine --sync with " + ShellWords.of("--mode", mode));
         }
         return sync ? "sync" : mode;
     }
@@ -95,8 +96,14 @@ public final class RowCommands {
             String name = file.toString().replaceFirst("\\.gz$", "");
             if (name.endsWith(".csv")) {
                 throw UsageErrors.of(
-                        "%s is a CSV file: specify the type of its rows with --node TYPE=%s or --relationship TYPE=%s:from=COLUMN,to=COLUMN"
-                                .formatted(file, plain(file), plain(file)));
+                        "%s is a CSV file: specify the type of its rows with %s or %s"
+                                .formatted(
+                                        file,
+                                        ShellWords.of("--node", "TYPE=" + plain(file)),
+                                        ShellWords.of(
+                                                "--relationship",
+                                                "TYPE=%s:from=COLUMN,to=COLUMN"
+                                                        .formatted(plain(file)))));
             }
         }
 

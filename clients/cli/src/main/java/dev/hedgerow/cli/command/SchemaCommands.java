@@ -294,7 +294,7 @@ public final class SchemaCommands {
                     "%s changes the graphs. %s pauses it, and the same command continues."
                             .formatted(
                                     begun.id(),
-                                    session.quotedCommand("operation cancel " + begun.id())));
+                                    session.quotedCommand("operation cancel", begun.id())));
         }
         return OperationCommands.watch(session, begun.id());
     }

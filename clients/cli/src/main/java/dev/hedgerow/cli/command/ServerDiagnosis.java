@@ -23,6 +23,7 @@ import dev.hedgerow.client.ClientException;
 import dev.hedgerow.client.HedgerowClient;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.OperationId;
+import dev.hedgerow.kernel.ShellWords;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -116,7 +117,7 @@ final class ServerDiagnosis {
                                                 ? ""
                                                 : " and %,d more".formatted(names.size() - 1),
                                         warning.getLast()),
-                        session.command("source show " + names.getFirst())));
+                        session.command("source show", names.getFirst())));
     }
 
     private void source(Source source) {
@@ -135,7 +136,7 @@ final class ServerDiagnosis {
                                                                 .formatted(
                                                                         TextFormat.bytes(
                                                                                 retained))),
-                                session.command("source show " + source.graph())));
+                                session.command("source show", source.graph())));
     }
 
     private void good(String check, String found) {
@@ -221,7 +222,8 @@ final class ServerDiagnosis {
             bad(
                     check,
                     "it does not answer, or its disk hangs",
-                    "start it, or replace it: hedgerow cluster remove " + member.member());
+                    "start it, or replace it: "
+                            + ShellWords.of("hedgerow cluster remove", member.member()));
             return;
         }
         long offset = member.clockOffsetMillis().orElse(0L);
@@ -296,7 +298,7 @@ final class ServerDiagnosis {
                             .formatted(
                                     TextFormat.plural(freshness.commits(), "commit"),
                                     TextFormat.duration(Duration.ofMillis(freshness.lagMs()))),
-                    session.command("release promote " + name) + ", or release follow");
+                    session.command("release promote", name) + ", or release follow");
         }
     }
 
@@ -330,7 +332,7 @@ final class ServerDiagnosis {
                             .failure()
                             .map(Operation.OperationError::detail)
                             .orElse(operation.state()),
-                    session.command("operation show " + operation.id()));
+                    session.command("operation show", operation.id()));
         }
     }
 

@@ -100,8 +100,8 @@ final class DemoOutput {
                         "Open the console: "
                                 + (Platform.printsToTerminal()
                                         ? server.consoleLink()
-                                        : "hedgerow console --data "
-                                                + ShellWords.quoted(server.data().toString()))));
+                                        : ShellWords.of(
+                                                "hedgerow console --data", server.data()))));
     }
 
     void end() {

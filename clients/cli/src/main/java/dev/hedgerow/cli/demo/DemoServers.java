@@ -2,6 +2,7 @@ package dev.hedgerow.cli.demo;
 
 import dev.hedgerow.client.HedgerowClient;
 import dev.hedgerow.client.ServerProcess;
+import dev.hedgerow.kernel.ShellWords;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -25,7 +26,13 @@ interface DemoServers {
         out.line(
                 "The servers run until you close this terminal; their data is in %s."
                         .formatted(folder));
-        out.line("Try:   hedgerow %s --url %s".formatted(command, servers.getFirst().url()));
+        out.line(
+                "Try:   "
+                        + ShellWords.of(
+                                "hedgerow",
+                                List.of(command.split(" ", -1)),
+                                "--url",
+                                servers.getFirst().url()));
         out.line(
                 "Stop:  kill "
                         + servers.stream()

@@ -1,6 +1,7 @@
 package dev.hedgerow.cli.demo;
 
 import dev.hedgerow.client.ServerProcess;
+import dev.hedgerow.kernel.ShellWords;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -9,8 +10,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Runs commands against the demo's server, and prints them with their output. */
 record DemoShell(
@@ -40,9 +39,7 @@ record DemoShell(
     }
 
     private String run(boolean succeeds, int linesMax, String... words) {
-        out.command(
-                "hedgerow "
-                        + Stream.of(words).map(DemoShell::quoted).collect(Collectors.joining(" ")));
+        out.command(ShellWords.of("hedgerow", List.of(words)));
         var builder =
                 new ProcessBuilder(launcher.toString())
                         .directory(directory.toFile())
@@ -67,10 +64,6 @@ record DemoShell(
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    private static String quoted(String word) {
-        return word.matches("[\\w@=:,./-]+") ? word : '"' + word + '"';
     }
 
     /** Replaces a file of the working directory atomically, because a source may read it. */

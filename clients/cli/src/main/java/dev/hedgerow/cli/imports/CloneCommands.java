@@ -116,8 +116,7 @@ public final class CloneCommands {
                                         .formatted(
                                                 body.to(),
                                                 time,
-                                                session.quotedCommand(
-                                                        "publication list " + graph))));
+                                                session.quotedCommand("publication list", graph))));
         return code;
     }
 

@@ -9,6 +9,7 @@ import dev.hedgerow.cli.terminal.CellFormat;
 import dev.hedgerow.cli.terminal.ResultTable;
 import dev.hedgerow.cli.terminal.TextFormat;
 import dev.hedgerow.client.ClientException;
+import dev.hedgerow.kernel.ShellWords;
 import dev.hedgerow.schema.Schema;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -119,7 +120,7 @@ final class GraphCreation {
     private void print(Map<String, QueryResult> queries) {
         queries.forEach((cypher, result) -> {
             session.paragraph(
-                    "  hedgerow query %s \"%s\"".formatted(context.address().graph(), cypher));
+                    "  " + ShellWords.of("hedgerow query", context.address().graph(), cypher));
             ResultTable.table(result, ROWS).print(session.terminal());
         });
     }

@@ -181,8 +181,6 @@ record MemoryImport(ImportContext context, Optional<String> scope) {
                 .ifPresent(review ->
                         session.print(
                                 "Agents recall them after the review: "
-                                        + session.command(
-                                                "review show %s %s"
-                                                        .formatted(result.graph(), review))));
+                                        + session.command("review show", result.graph(), review)));
     }
 }

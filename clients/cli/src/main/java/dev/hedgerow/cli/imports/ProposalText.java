@@ -71,13 +71,9 @@ final class ProposalText {
     }
 
     private static String option(RowProblem problem, String target) {
-        return "--ref "
-                + ShellWords.quoted(
-                        "%s.%s=%s"
-                                .formatted(
-                                        problem.table().split(", ", 2)[0],
-                                        problem.column(),
-                                        target));
+        return ShellWords.of(
+                "--ref",
+                "%s.%s=%s".formatted(problem.table().split(", ", 2)[0], problem.column(), target));
     }
 
     private static boolean canBeTriples(ProposedTable table) {
@@ -312,8 +308,8 @@ final class ProposalText {
                         isDate ? "dates" : "numbers",
                         value,
                         isDate
-                                ? "give a pattern such as d/M/yy with --date-format "
-                                        + ShellWords.quoted(column + "=PATTERN")
+                                ? "give a pattern such as d/M/yy with "
+                                        + ShellWords.of("--date-format", column + "=PATTERN")
                                 : "write plain numbers",
                         ShellWords.quoted("--null=" + value));
     }

@@ -4,6 +4,7 @@ import dev.hedgerow.api.History;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.TextFormat;
 import dev.hedgerow.client.ClientException;
+import dev.hedgerow.kernel.ShellWords;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -41,18 +42,19 @@ public final class Conflicts {
                     .findFirst()
                     .ifPresent(first ->
                             session.print(
-                                    "Resolve one with --resolve '%s=%s'%s, or all with --take %s"
+                                    "Resolve one with %s%s, or all with %s"
                                             .formatted(
-                                                    address(first),
-                                                    choice(first),
+                                                    option(address(first), choice(first)),
                                                     first.label().isPresent()
                                                                     && !first.property().isEmpty()
-                                                            ? ", those of a label with --resolve ':LABEL.%s=%s'"
-                                                                    .formatted(
-                                                                            first.property(),
+                                                            ? ", those of a label with "
+                                                                    + option(
+                                                                            ":LABEL."
+                                                                                    + first
+                                                                                            .property(),
                                                                             choice(first))
                                                             : "",
-                                                    choice(first))));
+                                                    ShellWords.of("--take", choice(first)))));
             if (refusal.conflicts().stream().anyMatch(each -> each.choices().contains("sum"))) {
                 session.print(
                         "For numbers, 'sum' applies the changes of both sides, and @merge(sum) in the schema always does");
@@ -66,8 +68,9 @@ public final class Conflicts {
                     .findFirst()
                     .ifPresent(first ->
                             session.print(
-                                    "%s, with --resolve '%s=theirs'"
-                                            .formatted(first.problem(), address(first))));
+                                    first.problem()
+                                            + ", with "
+                                            + option(address(first), "theirs")));
         }
     }
 
@@ -85,9 +88,13 @@ public final class Conflicts {
                 session.json() ? List.<History.Conflict>of() : refusal.conflicts()) {
             if (each.property().isEmpty() || each.label().isPresent()) {
                 session.print("  " + each.problem());
-                session.print("    --resolve '%s=%s'".formatted(address(each), choice(each)));
+                session.print("    " + option(address(each), choice(each)));
             }
         }
+    }
+
+    private static String option(String address, String side) {
+        return ShellWords.of("--resolve", address + "=" + side);
     }
 
     private static boolean hasEqualSides(History.Conflict conflict) {

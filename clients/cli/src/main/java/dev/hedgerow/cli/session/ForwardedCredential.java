@@ -2,6 +2,7 @@ package dev.hedgerow.cli.session;
 
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ShellWords;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -71,8 +72,13 @@ public record ForwardedCredential(String server, String origin) {
         if (!confirmed(file(session)).contains(line())) {
             throw HedgerowException.of(
                     Failure.FORBIDDEN,
-                    "The server %1$s would get %3$s for the origin %2$s, and could act as you there. If you trust it with that, run 'hedgerow auth forward %2$s --url %1$s' once"
-                            .formatted(server, origin, credential));
+                    "The server %s would get %s for the origin %s, and could act as you there. If you trust it with that, run %s once"
+                            .formatted(
+                                    server,
+                                    credential,
+                                    origin,
+                                    ShellWords.cited(
+                                            "hedgerow auth forward", origin, "--url", server)));
         }
     }
 

@@ -1,6 +1,5 @@
 package dev.hedgerow.cli.session;
 
-import dev.hedgerow.kernel.ShellWords;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
@@ -44,12 +43,11 @@ public final class InputFiles {
             boolean isSwapped =
                     words.getLast().matches("[\\w-]+") && !new File(words.getLast()).exists();
             words.addFirst(isSwapped ? words.removeLast() : file.getName().substring(0, dot));
-            words.replaceAll(ShellWords::quoted);
             throw UsageErrors.of(
                     "The first argument must be a name for the graph, got the file %s. For example: %s"
                             .formatted(
                                     name,
-                                    session.command(command + " " + String.join(" ", words))));
+                                    session.command("", List.of(command.split(" ", -1)), words)));
         }
     }
 

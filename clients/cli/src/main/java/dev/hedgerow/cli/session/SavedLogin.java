@@ -15,6 +15,7 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.kernel.Platform;
+import dev.hedgerow.kernel.ShellWords;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -176,8 +177,8 @@ public record SavedLogin(
     static HedgerowException ended(String url) {
         return HedgerowException.of(
                 Failure.UNAUTHENTICATED,
-                "Your sign-in has expired or was revoked: use 'hedgerow auth login %s' again, or 'hedgerow auth logout'"
-                        .formatted(url));
+                "Your sign-in has expired or was revoked: use %s again, or 'hedgerow auth logout'"
+                        .formatted(ShellWords.cited("hedgerow auth login", url)));
     }
 
     @Override

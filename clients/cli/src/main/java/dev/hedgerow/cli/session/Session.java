@@ -23,6 +23,7 @@ import java.io.InputStreamReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -339,27 +340,20 @@ public final class Session {
     /**
      * A command for the user that runs as printed, on the same server or directory.
      *
-     * @param arguments shell words, for example {@code review show memory 1}
+     * @see ShellWords#of
      */
-    public String command(String arguments) {
-        String server =
-                options.url
-                                .map(url ->
-                                        " --url "
-                                                + ShellWords.quoted(
-                                                        UsageErrors.withoutPasswords(url)))
-                                .orElse("")
-                        + options.data
-                                .map(data -> " --data " + ShellWords.quoted(data.toString()))
-                                .orElse("");
-        return ShellWords.command(arguments + server, options.open.map(this::absolute));
+    public String command(String literal, Object... arguments) {
+        var server = new ArrayList<Object>();
+        options.url.ifPresent(
+                url -> server.addAll(List.of("--url", UsageErrors.withoutPasswords(url))));
+        options.data.ifPresent(data -> server.addAll(List.of("--data", data)));
+        options.open.ifPresent(open -> server.addAll(List.of("--open", absolute(open))));
+        return ShellWords.of("hedgerow " + ShellWords.of(literal, arguments), server);
     }
 
-    /** {@link #command} within a sentence, in quotes that differ from those of the directory. */
-    public String quotedCommand(String arguments) {
-        String command = command(arguments);
-        return (options.open.isPresent() || command.contains("'") ? "`%s`" : "'%s'")
-                .formatted(command);
+    /** {@link #command} within a sentence. */
+    public String quotedCommand(String literal, Object... arguments) {
+        return ShellWords.inQuotes(command(literal, arguments));
     }
 
     /**

@@ -203,7 +203,7 @@ class RowCommandsTest {
                 .contains(
                         "books.csv is a CSV file",
                         "--node TYPE=books.csv",
-                        "--relationship TYPE=books.csv:from=COLUMN,to=COLUMN");
+                        "--relationship 'TYPE=books.csv:from=COLUMN,to=COLUMN'");
         assertThat(run("load", "shop", "Book=books.csv.gz")).isEqualTo(2);
         assertThat(server.err()).contains("--node TYPE=books.csv.gz");
         assertThat(server.asked()).isEmpty();

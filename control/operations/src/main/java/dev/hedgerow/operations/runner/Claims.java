@@ -4,6 +4,7 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.kernel.OperationId;
+import dev.hedgerow.kernel.ShellWords;
 import dev.hedgerow.operations.Event;
 import dev.hedgerow.operations.Lease;
 import dev.hedgerow.operations.Operation;
@@ -172,8 +173,12 @@ public final class Claims {
     static HedgerowException stale(Claim claim) {
         return HedgerowException.of(
                 Failure.STALE_EPOCH,
-                "Operation %s was taken over: worker %s no longer holds its lease (number %d) and has stopped working on it. See its state with 'hedgerow operation show %1$s'"
-                        .formatted(claim.id(), claim.lease().worker(), claim.lease().epoch()),
+                "Operation %s was taken over: worker %s no longer holds its lease (number %d) and has stopped working on it. See its state with %s"
+                        .formatted(
+                                claim.id(),
+                                claim.lease().worker(),
+                                claim.lease().epoch(),
+                                ShellWords.cited("hedgerow operation show", claim.id())),
                 Map.of("operation", claim.id().value(), "epoch", claim.lease().epoch()));
     }
 

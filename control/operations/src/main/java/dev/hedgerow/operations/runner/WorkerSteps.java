@@ -4,6 +4,7 @@ import dev.hedgerow.kernel.Failpoints;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.OperationId;
+import dev.hedgerow.kernel.ShellWords;
 import dev.hedgerow.kernel.Span;
 import dev.hedgerow.kernel.Tracer;
 import dev.hedgerow.operations.Event;
@@ -324,8 +325,10 @@ final class WorkerSteps implements Steps {
             case RELEASED ->
                     HedgerowException.of(
                             Failure.SHUTTING_DOWN,
-                            "Operation %s will continue on another server or after the restart, because this server has stopped running it: see 'hedgerow operation show %1$s'"
-                                    .formatted(id()));
+                            "Operation %s will continue on another server or after the restart, because this server has stopped running it: see %s"
+                                    .formatted(
+                                            id(),
+                                            ShellWords.cited("hedgerow operation show", id())));
         };
     }
 }

@@ -10,6 +10,7 @@ import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.kernel.Reason;
+import dev.hedgerow.kernel.ShellWords;
 import dev.hedgerow.operations.Operation;
 import dev.hedgerow.operations.OperationType;
 import dev.hedgerow.operations.Operations;
@@ -119,9 +120,8 @@ public final class ChangeRule implements OperationType<ChangeRule.Request> {
         if (!operation.state().ended()) {
             throw HedgerowException.of(
                     Failure.DEADLINE_EXCEEDED,
-                    ("Timed out waiting for the index or constraint change, which continues."
-                                    + " Follow it with 'hedgerow operation watch %s'")
-                            .formatted(id));
+                    "Timed out waiting for the index or constraint change, which continues. Follow it with "
+                            + ShellWords.cited("hedgerow operation watch", id));
         }
         throw operation
                 .fault()

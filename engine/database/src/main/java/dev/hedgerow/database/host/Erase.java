@@ -16,6 +16,7 @@ import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.kernel.Page;
+import dev.hedgerow.kernel.ShellWords;
 import dev.hedgerow.operations.Operation;
 import dev.hedgerow.operations.OperationType;
 import dev.hedgerow.operations.Operations;
@@ -297,8 +298,9 @@ public final class Erase implements OperationType<Erase.Request> {
     }
 
     private static String stillThere(GraphId replaced) {
-        return "%s, which a restore has replaced, can be undeleted: take what you need from it, run 'hedgerow graph delete %s --purge'"
-                .formatted(replaced, replaced);
+        return "%s, which a restore has replaced, can be undeleted: take what you need from it, run %s"
+                .formatted(
+                        replaced, ShellWords.cited("hedgerow graph delete", replaced, "--purge"));
     }
 
     private void endUnchanged(Request request, Erasure erasure, Steps steps) {

@@ -14,6 +14,7 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Reason;
+import dev.hedgerow.kernel.ShellWords;
 import dev.hedgerow.kernel.SpellingSuggester;
 import dev.hedgerow.operations.Origin;
 import dev.hedgerow.schema.HiddenProperties;
@@ -464,7 +465,8 @@ public final class Authorizer {
             String hint =
                     branch.rules().isPrivate()
                             ? ""
-                            : ", or ask for a token with --branches '%s$'".formatted(branch.name());
+                            : ", or ask for a token with "
+                                    + ShellWords.of("--branches", branch.name() + "$");
             throw notOwner(
                     principal,
                     what,

@@ -5,6 +5,7 @@ import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Reason;
+import dev.hedgerow.kernel.ShellWords;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -59,8 +60,13 @@ record Refusal(Privilege needed, String what, String graph, String branch) {
                             + (grant.level().compareTo(AccessLevel.of(needed)) >= 0
                                     ? "that needs '%s', which only a signed-in user can use"
                                             .formatted(word)
-                                    : "that needs the right '%1$s', and it has only '%2$s'. An administrator can issue another with 'hedgerow token create NAME --right %1$s'"
-                                            .formatted(right, ResponseFormats.word(grant.level()))),
+                                    : "that needs the right '%s', and it has only '%s'. An administrator can issue another with %s"
+                                            .formatted(
+                                                    right,
+                                                    ResponseFormats.word(grant.level()),
+                                                    ShellWords.cited(
+                                                            "hedgerow token create NAME --right",
+                                                            right))),
                     "needs",
                     right);
         }

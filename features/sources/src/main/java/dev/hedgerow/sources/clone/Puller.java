@@ -24,6 +24,7 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Platform;
+import dev.hedgerow.kernel.ShellWords;
 import dev.hedgerow.operations.Origin;
 import dev.hedgerow.query.Releases;
 import dev.hedgerow.sources.clone.Clone.Checkpoint;
@@ -271,8 +272,12 @@ final class Puller {
             throw HedgerowException.causedBy(
                     e,
                     Failure.WRONG_STATE,
-                    "Cannot pull '%s': the origin was restored or replaced, or lacks the commit %s, of which this clone may have the only copy. 'hedgerow pull %1$s --reset' tags the present state and follows the origin again"
-                            .formatted(graph.entry().name(), from.commit()));
+                    "Cannot pull '%s': the origin was restored or replaced, or lacks the commit %s, of which this clone may have the only copy. %s tags the present state and follows the origin again"
+                            .formatted(
+                                    graph.entry().name(),
+                                    from.commit(),
+                                    ShellWords.cited(
+                                            "hedgerow pull", graph.entry().name(), "--reset")));
         }
     }
 

@@ -22,6 +22,7 @@ import dev.hedgerow.graph.write.RowValidator;
 import dev.hedgerow.graph.write.TypedRow;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Ids;
+import dev.hedgerow.kernel.ShellWords;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Schema;
@@ -182,8 +183,11 @@ final class LoadInput implements AutoCloseable {
                 .ifPresent(label ->
                         request.progress()
                                 .warn(
-                                        "%1$s already has nodes, and its rows have no key, so each becomes a new node. To update nodes instead, add --by %1$s=PROPERTY"
-                                                .formatted(label)));
+                                        "%s already has nodes, and its rows have no key, so each becomes a new node. To update nodes instead, add %s"
+                                                .formatted(
+                                                        label,
+                                                        ShellWords.of(
+                                                                "--by", label + "=PROPERTY"))));
         try (var ends = new Endpoints(rows.newSorter())) {
             new NodeJoin(rows, ends).run();
             new RelationshipJoin(rows).run(ends);

@@ -4,6 +4,7 @@ import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.load.TableLoad.Label;
 import dev.hedgerow.graph.storage.SortedLookup;
+import dev.hedgerow.kernel.ShellWords;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.OpenValues;
 import dev.hedgerow.store.ExternalSorter;
@@ -236,8 +237,8 @@ final class NodeJoin {
                             .formatted(named(label, end), end.isSource() ? "from" : "to"),
                     "load the node too, or correct the key and its type"
                             + (out.tables.hasDefaultKey(label)
-                                    ? ". If another property identifies the nodes, add --by %s=PROPERTY"
-                                            .formatted(label.name())
+                                    ? ". If another property identifies the nodes, add "
+                                            + ShellWords.of("--by", label.name() + "=PROPERTY")
                                     : ""));
         }
     }

@@ -4,6 +4,7 @@ import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.kernel.ResourceAccount;
+import dev.hedgerow.kernel.ShellWords;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.OpenValues;
 import dev.hedgerow.store.Reader.Entry;
@@ -223,8 +224,8 @@ final class RelationshipJoin {
                         first.mention().location(),
                         "the row matches %,d parallel %s relationships"
                                 .formatted(stored.size(), type),
-                        "name the property that tells them apart with --by %s=PROPERTY, or add the row with --mode insert"
-                                .formatted(type));
+                        "name the property that tells them apart with %s, or add the row with --mode insert"
+                                .formatted(ShellWords.of("--by", type + "=PROPERTY")));
                 return;
             }
             List.copyOf(stored.values()).forEach(old -> update(first, old));

@@ -9,6 +9,7 @@ import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ShellWords;
 import dev.hedgerow.schema.LabelRule;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.OpenValues;
@@ -430,8 +431,8 @@ final class TableLoad implements AutoCloseable {
 
     private static HedgerowException withoutKey(String problem, String label) {
         return invalid(
-                "%s: name the property that identifies a node, with --by %s=PROPERTY or in keys"
-                        .formatted(problem, label));
+                "%s: name the property that identifies a node, with %s or in keys"
+                        .formatted(problem, ShellWords.of("--by", label + "=PROPERTY")));
     }
 
     private static HedgerowException invalid(String sentence) {

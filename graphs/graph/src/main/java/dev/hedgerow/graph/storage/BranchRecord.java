@@ -6,6 +6,7 @@ import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ShellWords;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.NamedFields;
 import dev.hedgerow.store.Reader;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -318,8 +320,12 @@ public record BranchRecord(
                     + name.substring("origin/".length());
         }
         return name.contains("..")
-                ? ": name one version, or compare two with 'hedgerow diff GRAPH %s'"
-                        .formatted(name.replaceFirst("\\.{2,}", " ").strip())
+                ? ": name one version, or compare two with "
+                        + ShellWords.cited(
+                                "hedgerow diff GRAPH",
+                                Stream.of(name.split("\\.{2,}", 2))
+                                        .filter(end -> !end.isEmpty())
+                                        .toList())
                 : "";
     }
 

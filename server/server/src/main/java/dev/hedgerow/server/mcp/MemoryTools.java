@@ -5,6 +5,7 @@ import dev.hedgerow.api.MemoryEndpoints;
 import dev.hedgerow.api.OfGraph;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ShellWords;
 import dev.hedgerow.server.mcp.ToolAnswer.Content;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -12,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -158,15 +158,13 @@ final class MemoryTools {
     /** An erasure takes one node. */
     private static String erase(ToolCall call, List<?> nodes) {
         Function<Object, String> command =
-                id -> call.command("erase %s Node %s --yes".formatted(call.graph(), id));
+                id -> call.command("erase", call.graph(), "Node", id, "--yes");
         return nodes.size() == 1
                 ? command.apply(nodes.getFirst())
-                : "for id in %s; do %s; done"
+                : "%s; do %s; done"
                         .formatted(
-                                nodes.stream()
-                                        .map(String::valueOf)
-                                        .collect(Collectors.joining(" ")),
-                                command.apply("$id"));
+                                ShellWords.of("for id in", nodes),
+                                command.apply("ID").replace(" Node ID ", " Node $id "));
     }
 
     private static ToolAnswer recall(ToolCall call) {
@@ -289,8 +287,7 @@ final class MemoryTools {
                         ? "Tell the user that a review is waiting. This command signs in and opens `link`, which works while it runs: "
                                 + call.command("console")
                         : "Tell the user that a review is waiting at `link`, or with: "
-                                + call.command(
-                                        "review show %s %s".formatted(call.graph(), review)));
+                                + call.command("review show", call.graph(), review));
     }
 
     /** Adds what every response can have. */

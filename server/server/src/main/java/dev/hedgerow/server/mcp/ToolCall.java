@@ -6,7 +6,6 @@ import dev.hedgerow.kernel.ShellWords;
 import dev.hedgerow.server.rest.RestContext;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,10 +54,13 @@ record ToolCall(
      * A command for the caller's user that runs as printed, also when the server is that of a
      * directory.
      *
-     * @param arguments shell words, for example {@code review show memory 1}
+     * @see ShellWords#of
      */
-    String command(String arguments) {
-        return ShellWords.command(arguments, caller.directory().map(Path::toString));
+    String command(String literal, Object... arguments) {
+        String command = "hedgerow " + ShellWords.of(literal, arguments);
+        return caller.directory()
+                .map(path -> ShellWords.of(command, "--open", path))
+                .orElse(command);
     }
 
     /** The address of a review in the console. */

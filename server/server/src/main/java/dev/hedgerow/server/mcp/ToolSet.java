@@ -203,11 +203,11 @@ final class ToolSet {
                 MemoryTools.nextStep(e.failure()).filter(_ -> isMemory).orElse(nextStep(e)));
         // a message can suggest a command, but its origin does not know the directory
         caller.directory()
-                .map(path -> ShellWords.quoted(path.toString()))
-                .ifPresent(path ->
+                .map(path -> ShellWords.of("--open", path))
+                .ifPresent(option ->
                         content.put(
                                 "command_line",
-                                "Add --open %s to any hedgerow command.".formatted(path)));
+                                "Add %s to any hedgerow command.".formatted(option)));
         for (String list : List.of("violations", "conflicts")) {
             if (problem.get(list) instanceof List<?> all) {
                 content.put(list, AnswerSize.fitting(AnswerValues.list(all)));

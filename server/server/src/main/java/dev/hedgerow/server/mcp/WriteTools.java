@@ -374,7 +374,7 @@ final class WriteTools {
                                                 .formatted(call.command("console")))
                                 .orElse("")
                         + ", or with: "
-                        + call.command("review show %s %s".formatted(graph, id))
+                        + call.command("review show", graph, id)
                         + (ReadTools.list(preview, CONFLICTS).isEmpty()
                                 ? ""
                                 : ". Only a reviewer can resolve its conflicts, so `take` and `resolutions` were not used: to resolve them yourself, merge `into` into your branch, and call merge again."));

@@ -15,6 +15,7 @@ import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ShellWords;
 import dev.hedgerow.server.runtime.CellOptions.Role;
 import dev.hedgerow.store.Store;
 import java.util.Optional;
@@ -73,8 +74,10 @@ record CellStart(
                         throw HedgerowException.of(
                                 Failure.WRONG_STATE,
                                 removal.getMessage()
-                                        + ". To read its graphs: hedgerow up --restore-as copy --data "
-                                        + configuration.data());
+                                        + ". To read its graphs: "
+                                        + ShellWords.of(
+                                                "hedgerow up --restore-as copy --data",
+                                                configuration.data()));
                     });
             return found;
         } catch (HedgerowException e) {

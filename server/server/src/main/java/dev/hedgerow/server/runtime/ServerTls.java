@@ -6,6 +6,7 @@ import dev.hedgerow.cluster.ServerCertificate;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ShellWords;
 import dev.hedgerow.server.runtime.ServerConfiguration.CertificateFiles;
 import dev.hedgerow.server.runtime.ServerConfiguration.TlsOptions;
 import io.micrometer.core.instrument.Gauge;
@@ -96,8 +97,8 @@ public final class ServerTls implements Supplier<SSLContext>, AutoCloseable {
         if (!ClusterSetup.isMember(data) && configuration.cluster().join().isEmpty()) {
             throw HedgerowException.of(
                     Failure.INVALID_CONFIGURATION,
-                    "--tls needs a certificate: set --tls-certificate and --tls-key, or run 'hedgerow cluster init --data %s' to create a certificate authority"
-                            .formatted(data));
+                    "--tls needs a certificate: set --tls-certificate and --tls-key, or run %s to create a certificate authority"
+                            .formatted(ShellWords.cited("hedgerow cluster init --data", data)));
         }
         var names = new ArrayList<>(options.names());
         names.add(configuration.bind());

@@ -9,6 +9,7 @@ import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.InstanceId;
+import dev.hedgerow.kernel.ShellWords;
 import dev.hedgerow.kernel.VolumeId;
 import dev.hedgerow.machines.Provider;
 import dev.hedgerow.machines.VolumeHost;
@@ -57,8 +58,9 @@ public final class VolumeStart {
         report.accept("the instance %s waits for a volume".formatted(host.id()));
         if (host.wantsEmptyVolume()) {
             report.accept(
-                    "give it one with: hedgerow fleet volume create %s --size 100GiB"
-                            .formatted(host.id()));
+                    "give it one with: "
+                            + ShellWords.of(
+                                    "hedgerow fleet volume create", host.id(), "--size", "100GiB"));
         }
         VolumeHost.Mount mount = host.await();
         host.renewWhileStarting();

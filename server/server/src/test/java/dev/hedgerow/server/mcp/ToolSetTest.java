@@ -38,7 +38,7 @@ class ToolSetTest {
         assertThat(tools.failure(HedgerowException.of(Failure.WRONG_STATE, message), caller))
                 .containsEntry("message", message)
                 .containsEntry(
-                        "command_line", "Add --open '/ann'\\''s notes' to any hedgerow command.");
+                        "command_line", "Add --open \"/ann's notes\" to any hedgerow command.");
     }
 
     @ParameterizedTest

@@ -85,7 +85,7 @@ final class NaturalMistakesTest {
             tag v1 => $ tag create . v1 => $ tag list .
             schema rail => $ schema show rail
             review create rail dev => hedgerow review open . BRANCH
-            graph drop notes --url http://db.example:7420 => graph delete notes --url 'http://db.example:7420'
+            graph drop notes --url http://db.example:7420 => graph delete notes --url http://db.example:7420
             start --data DIR/other => hedgerow up --data 'DIR/other'
             source add postgresql://ada:s3cret@db/shop => 'postgresql://ada:***@db/shop'
             import DIR/lines.csv jdbc:mysql://db/shop?password=s3cret&user=ada => ?password=***&user=ada'
