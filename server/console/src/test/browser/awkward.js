@@ -211,6 +211,16 @@ for (const graph of ["typed", "open"]) {
         assert.deepEqual((await query("MATCH (i:Item) WHERE i.id < 0 RETURN i.id")).rows, [[-1]]);
     });
 
+    await step(`${graph}: CSV escapes formulas unless it is raw`, async () => {
+        await open(`RETURN '=1+1' AS \`@a\`, -${BIG} AS b, -0.5 AS c`);
+        await page.getByRole("cell", { name: "=1+1" }).waitFor();
+        for (const [format, mark] of Object.entries({ CSV: "'", "Raw CSV": "" })) {
+            await click("Export");
+            const [file] = await Promise.all([page.waitForEvent("download"), option(format)]);
+            assert.equal(await readFile(await file.path(), "utf8"), `${mark}@a,b,c\r\n${mark}=1+1,-${BIG},-0.5\r\n`);
+        }
+    });
+
     await step(`${graph}: a large drawing says what it omits`, async () => {
         await open("MATCH p = ()-[:OWNS]->() RETURN p");
         await drawn("2,000 nodes, 1,999 relationships");

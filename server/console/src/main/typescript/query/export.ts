@@ -4,15 +4,19 @@ import { plain } from "../base/values";
 import type { QueryText } from "./run";
 import { run } from "./stream";
 
-export type Format = "csv" | "json";
+export type Format = "csv" | "raw-csv" | "json";
+
+/** What a spreadsheet would run, as in `SpreadsheetCells` of the server. */
+const FORMULA = /^(?!-\d+(\.\d+)?([eE][-+]?\d+)?$)['\s]*[-=+@＝＋－＠]/;
 
 /** A null is empty, and an empty text is `""`, as in exports of `hedgerow query`. */
-function field(value: Json): string {
+function field(value: Json, format: Format): string {
     const simple = plain(value);
     if (simple === null) {
         return "";
     }
-    const text = typeof simple === "object" ? JSON.stringify(simple) : String(simple);
+    const raw = typeof simple === "object" ? JSON.stringify(simple) : String(simple);
+    const text = format === "csv" && FORMULA.test(raw) ? `'${raw}` : raw;
     return text === "" || /[",\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
 }
 
@@ -20,6 +24,7 @@ function field(value: Json): string {
 const KEPT_MAX = 4_000_000;
 
 export async function download(graph: string, query: QueryText, format: Format): Promise<void> {
+    const isCsv = format !== "json";
     const parts: BlobPart[] = [];
     let recent: string[] = [];
     let characters = 0;
@@ -38,20 +43,20 @@ export async function download(graph: string, query: QueryText, format: Format):
     };
     let columns: string[] = [];
     const line = (row: Json[]): string =>
-        format === "csv"
-            ? `${row.map(field).join(",")}\r\n`
+        isCsv
+            ? `${row.map((value) => field(value, format)).join(",")}\r\n`
             : `${JSON.stringify(Object.fromEntries(columns.map((name, index) => [name, plain(row[index])])))}\n`;
     const listener = {
         header: (header: QueryHeader) => {
             columns = header.columns.map((column) => column.name);
-            add(format === "csv" ? line(columns) : "");
+            add(isCsv ? line(columns) : "");
         },
         rows: (rows: Json[][]) => add(rows.map(line).join("")),
     };
     await run(graph, query, null, listener, new AbortController().signal);
     store();
-    const file = new Blob(parts, { type: format === "csv" ? "text/csv" : "application/x-ndjson" });
-    save(file, `${graph.replaceAll("/", "-")}.${format === "csv" ? "csv" : "jsonl"}`);
+    const file = new Blob(parts, { type: isCsv ? "text/csv" : "application/x-ndjson" });
+    save(file, `${graph.replaceAll("/", "-")}.${isCsv ? "csv" : "jsonl"}`);
 }
 
 export function save(file: Blob, name: string): void {

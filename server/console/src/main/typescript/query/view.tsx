@@ -13,7 +13,7 @@ import { WriteFailure } from "../reviews/repeat";
 import { CommitLink } from "../views/commits";
 import { AtPicker, BasePicker } from "./at";
 import { Timeline } from "./timeline";
-import { download } from "./export";
+import { type Format, download } from "./export";
 import { edgePattern, name } from "./names";
 import { type Result, useRunner } from "./result";
 import { ResultBody } from "./results";
@@ -168,9 +168,9 @@ function ResultBar({
 }) {
     const [error, setError] = useState<Error>();
     useEffect(() => setError(undefined), [result.header]);
-    const save = (format: "csv" | "json") => ({
+    const save = (format: Format, text: string) => ({
         id: format,
-        text: format === "csv" ? "CSV" : "JSON, one object a line",
+        text,
         run: () => void download(place.graph, { ...result.query, readOnly: true }, format).catch(setError),
     });
     return (
@@ -197,7 +197,11 @@ function ResultBar({
                 label="Export all rows"
                 placeholder="Format"
                 className="button small"
-                choices={[save("csv"), save("json")]}
+                choices={[
+                    save("csv", "CSV"),
+                    save("raw-csv", "Raw CSV, with formulas unescaped"),
+                    save("json", "JSON, one object a line"),
+                ]}
             >
                 <Download />
                 <span>Export</span>

@@ -102,7 +102,8 @@ public interface ImportEndpoints {
             Import.LoadImport body) {}
 
     /**
-     * The rows that the last proposal has skipped, as CSV: file, line, problem and text.
+     * The rows that the last proposal has skipped, as CSV: file, line, problem, text and header. A
+     * cell that a spreadsheet would run as a formula begins with an apostrophe.
      *
      * <p>It is empty if there are none.
      */

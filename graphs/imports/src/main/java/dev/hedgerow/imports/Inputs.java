@@ -157,7 +157,7 @@ final class Inputs {
         bad.lines().forEach(line -> problems.add(RowProblem.Kind.BAD_ROW, file, line));
         try {
             Files.createDirectories(rejected.resolveSibling(""));
-            String header = Files.exists(rejected) ? "" : "file,line,problem,text\n";
+            String header = Files.exists(rejected) ? "" : "file,line,problem,text,header\n";
             try (var target =
                     new BufferedWriter(
                             new OutputStreamWriter(

@@ -48,7 +48,7 @@ public final class ZipArchive {
     /** Hidden files, and the documents that come with published data. */
     private static final Pattern LEFT_OUT =
             Pattern.compile(
-                    "(?is)(.*/)?([._].*|(?!.*\\.(csv|tsv|json|jsonl|parquet)(\\.gz|\\.zst)?$)([^/]*readme[^/]*|(licen[cs]e|copying|citation)(\\.[^/]*)?))");
+                    "(?is)(.*/)?([._].*|.*\\.rejected|(?!.*\\.(csv|tsv|json|jsonl|parquet)(\\.gz|\\.zst)?$)([^/]*readme[^/]*|(licen[cs]e|copying|citation)(\\.[^/]*)?))");
 
     private final Path archive;
     private final Runnable checkpoint;

@@ -88,7 +88,7 @@ public final class ImportCommand {
         }
         try (var folder = new TemporaryFolder();
                 var bar = new ProgressBar(session.terminal(), session.environment().clock())) {
-            List<String> paths = unpacked(expanded(files), folder.path());
+            List<String> paths = unpacked(expanded(files), folder.path(), merge.sync);
             List<InputFile> inputs = inputs(paths, typed, nulls == null ? List.of() : nulls, mark);
             var rules =
                     new ImportContext.Rules(
@@ -194,12 +194,21 @@ public final class ImportCommand {
         return files;
     }
 
-    /** A ZIP archive stands for its files. */
-    private static List<String> unpacked(List<String> files, Path folder) {
+    /** A ZIP archive stands for its files, and a file of rejected rows for those rows. */
+    private static List<String> unpacked(List<String> files, Path folder, boolean sync)
+            throws IOException {
         var all = new ArrayList<String>();
         for (String each : files) {
-            if (ZipArchive.isArchive(each)) {
-                Path target = folder.resolve("archives").resolve(Integer.toString(all.size()));
+            Path target = folder.resolve("archives").resolve(Integer.toString(all.size()));
+            if (each.endsWith(RejectedRows.SUFFIX)) {
+                if (sync) {
+                    throw UsageErrors.of(
+                            "Cannot use --sync with %s: it would delete all other rows. Omit --sync"
+                                    .formatted(each));
+                }
+                RejectedRows.unpack(Path.of(each), target)
+                        .forEach(file -> all.add(file.toString()));
+            } else if (ZipArchive.isArchive(each)) {
                 ZipArchive.unpack(Path.of(each), target, ZipArchive.BYTES_MAX, () -> {})
                         .forEach(file -> all.add(file.toString()));
             } else {

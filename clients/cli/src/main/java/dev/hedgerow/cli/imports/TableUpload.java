@@ -113,13 +113,13 @@ final class TableUpload implements AutoCloseable {
 
     /**
      * Writes the skipped rows beside the schema file. Its name does not end with .csv, so that no
-     * later import takes it.
+     * later import of *.csv takes it.
      */
     void keepRejected(FileProposal proposal) throws IOException {
         Path file =
                 Path.of(
                         Platform.fileName(
-                                context.address().graph().replace('/', '-') + ".rejected"));
+                                context.address().graph().replace('/', '-') + RejectedRows.SUFFIX));
         if (!context.rules().dryRun()
                 && proposal.problems().stream()
                         .anyMatch(each -> each.kind() == RowProblem.Kind.BAD_ROW)) {

@@ -6,8 +6,13 @@ import java.util.Locale;
 public enum ResultFormat {
     /** Aligned columns, for people. */
     TABLE,
-    /** Comma-separated values with a header; null is empty, and an empty text is {@code ""}. */
+    /**
+     * Comma-separated values with a header; null is empty, and an empty text is {@code ""}. A text
+     * that a spreadsheet would run gets an apostrophe.
+     */
     CSV,
+    /** CSV without those apostrophes, for programs. */
+    RAW_CSV,
     /** A JSON object for each row. */
     JSONL,
     /** A Markdown table. */
@@ -20,6 +25,6 @@ public enum ResultFormat {
 
     @Override
     public String toString() {
-        return name().toLowerCase(Locale.ROOT);
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

@@ -8,6 +8,7 @@ import dev.hedgerow.cli.terminal.CellFormat;
 import dev.hedgerow.cli.terminal.Terminal;
 import dev.hedgerow.cli.terminal.TextFormat;
 import dev.hedgerow.client.QueryRows;
+import dev.hedgerow.kernel.SpreadsheetCells;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -15,6 +16,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -22,6 +25,13 @@ import tools.jackson.databind.json.JsonMapper;
 public final class RowPrinter {
     private static final int CHECK_ROWS = 1_000;
     private static final JsonMapper JSON = new JsonMapper();
+
+    /**
+     * The inline markup of CommonMark, and GitHub's tables, strikethrough and formulas. An
+     * underscore within a word is none.
+     */
+    private static final Pattern MARKUP =
+            Pattern.compile("[\\\\`*\\[\\]<&|~$]|(?<!\\p{Alnum})_|_(?!\\p{Alnum})");
 
     private final Terminal terminal;
 
@@ -39,7 +49,8 @@ public final class RowPrinter {
                 rows.header().columns().stream().map(QueryResult.Column::name).toList();
         long count =
                 switch (format) {
-                    case CSV -> csv(rows, names);
+                    case CSV -> csv(rows, names, SpreadsheetCells::escaped);
+                    case RAW_CSV -> csv(rows, names, text -> text);
                     case JSONL -> lines(rows, names);
                     case MARKDOWN -> markdown(rows, names);
                     case TABLE -> throw new IllegalArgumentException("a table is not streamed");
@@ -57,17 +68,18 @@ public final class RowPrinter {
         terminal.err().printf("hedgerow: the result was truncated to %,d rows%n", rows);
     }
 
-    private long csv(QueryRows rows, List<String> names) throws IOException {
+    private long csv(QueryRows rows, List<String> names, UnaryOperator<String> escape)
+            throws IOException {
         long count = 0;
         try (var writer =
                 CsvWriter.builder()
                         .lineDelimiter(LineDelimiter.LF)
                         .quoteStrategy(QuoteStrategies.EMPTY)
                         .build(new PrintWriter(terminal.out(), false, StandardCharsets.UTF_8))) {
-            writer.writeRecord(names.stream().map(this::field).toList());
+            writer.writeRecord(names.stream().map(name -> field(name, escape)).toList());
             for (var row = rows.row(); row.isPresent(); row = rows.row()) {
                 var fields = new ArrayList<@Nullable String>();
-                row.get().forEach(value -> fields.add(field(value)));
+                row.get().forEach(value -> fields.add(field(value, escape)));
                 writer.writeRecord(fields);
                 check(++count);
             }
@@ -99,11 +111,15 @@ public final class RowPrinter {
      * Lists, maps, nodes and relationships are JSON. CSV has no escapes, so a file or a program
      * gets the characters of a string, and only a terminal does not.
      */
-    private @Nullable String field(@Nullable Object value) {
+    private @Nullable String field(@Nullable Object value, UnaryOperator<String> escape) {
         return switch (value) {
             case null -> null;
             case List<?> _, Map<?, ?> _ -> TextFormat.plain(JSON.writeValueAsString(value));
-            default -> terminal.live() ? TextFormat.plain(value.toString()) : value.toString();
+            default ->
+                    escape.apply(
+                            terminal.live()
+                                    ? TextFormat.plain(value.toString())
+                                    : value.toString());
         };
     }
 
@@ -121,7 +137,8 @@ public final class RowPrinter {
     private static String line(List<String> cells) {
         var line = new StringBuilder("|");
         for (String cell : cells) {
-            line.append(' ').append(cell.replace("|", "\\|").replace("\n", "<br>")).append(" |");
+            String text = MARKUP.matcher(cell).replaceAll("\\\\$0");
+            line.append(' ').append(text.replace("\n", "<br>")).append(" |");
         }
         return line.toString();
     }

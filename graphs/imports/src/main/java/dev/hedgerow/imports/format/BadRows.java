@@ -7,6 +7,7 @@ import dev.hedgerow.files.RowBatch;
 import dev.hedgerow.files.RowSource;
 import dev.hedgerow.imports.Dialect;
 import dev.hedgerow.imports.column.ImportResources;
+import dev.hedgerow.kernel.SpreadsheetCells;
 import dev.hedgerow.kernel.Violation;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -28,6 +29,7 @@ public final class BadRows {
     private final List<Entry> entries = new ArrayList<>();
     private boolean canSkip = true;
     private boolean hasValidRow;
+    private long firstLine;
 
     /**
      * @param end the first line of the next row
@@ -40,10 +42,11 @@ public final class BadRows {
 
     /** Takes every row of the file, in order. */
     public void add(RowSource.Part row, boolean isBroken) {
+        if (firstLine == 0) {
+            firstLine = line(row);
+        }
         if (!entries.isEmpty() && entries.getLast().end() == Long.MAX_VALUE) {
-            long line =
-                    row instanceof RowBatch batch ? batch.lines()[0] : ((Row) row).place().line();
-            entries.add(new Entry(entries.removeLast().row(), line));
+            entries.add(new Entry(entries.removeLast().row(), line(row)));
         }
         hasValidRow |= !(row instanceof Row.BadRow);
         if (row instanceof Row.BadRow bad) {
@@ -54,6 +57,10 @@ public final class BadRows {
                 entries.add(new Entry(bad, Long.MAX_VALUE));
             }
         }
+    }
+
+    private static long line(RowSource.Part row) {
+        return row instanceof RowBatch batch ? batch.lines()[0] : ((Row) row).place().line();
     }
 
     public List<Long> lines() {
@@ -93,37 +100,49 @@ public final class BadRows {
         return new Row.BadRow(row.place(), counted, row.isMisencoded());
     }
 
-    /** Writes a CSV record for each: file, line, problem and original text. */
+    /**
+     * Writes a CSV record for each: file, line, problem and original text. The first also has the
+     * lines before the first row, so that the corrected texts can be imported.
+     */
     public void write(Dialect dialect, Writer target) throws IOException {
         try (var text =
                 new LineNumberReader(
                         new InputStreamReader(
                                 Compression.open(path), FileFormat.encoding(path, dialect)))) {
+            String header = read(text, 1, firstLine);
             for (Entry entry : entries) {
                 ImportResources.account().checkpoint();
                 long line = entry.row().place().line();
-                var original = new StringBuilder();
-                int c = 0;
-                while (c >= 0 && text.getLineNumber() + 1L < entry.end()) {
-                    boolean isOwn = text.getLineNumber() + 1L >= line;
-                    c = text.read();
-                    if (isOwn && c >= 0 && original.length() < Csv.MAX_RECORD_CHARACTERS) {
-                        original.append((char) c);
-                    }
-                }
                 target.write(
                         String.join(
                                         ",",
                                         quoted(path.toString()),
                                         Long.toString(line),
                                         quoted(entry.row().violation().problem()),
-                                        quoted(original.toString().stripTrailing()))
+                                        quoted(read(text, line, entry.end())),
+                                        header.isEmpty() ? "" : quoted(header))
                                 + "\n");
+                header = "";
             }
         }
     }
 
+    /** The lines from one number to before another. */
+    private static String read(LineNumberReader text, long line, long end) throws IOException {
+        var original = new StringBuilder();
+        int c = 0;
+        while (c >= 0 && text.getLineNumber() + 1L < end) {
+            boolean isOwn = text.getLineNumber() + 1L >= line;
+            c = text.read();
+            if (isOwn && c >= 0 && original.length() < Csv.MAX_RECORD_CHARACTERS) {
+                original.append((char) c);
+            }
+        }
+        // A tab or space at the end can belong to a field.
+        return original.toString().replaceFirst("^\uFEFF", "").replaceFirst("(?<!\n)\n++\\z", "");
+    }
+
     private static String quoted(String text) {
-        return '"' + text.replace("\"", "\"\"") + '"';
+        return '"' + SpreadsheetCells.escaped(text).replace("\"", "\"\"") + '"';
     }
 }

@@ -526,7 +526,7 @@ paths:
     get:
       tags: [Import]
       operationId: skippedImportRows
-      description: "The rows that the last proposal has skipped, as CSV: file, line, problem and text.\n\nIt is empty if there are none."
+      description: "The rows that the last proposal has skipped, as CSV: file, line, problem, text and header. A cell that a spreadsheet would run as a formula begins with an apostrophe.\n\nIt is empty if there are none."
       parameters:
         - {name: import, in: path, required: true, description: "An id that the caller chooses: letters, digits and hyphens", schema: {type: string, pattern: "^[A-Za-z0-9-]{1,64}$"}}
         - {name: graph, in: query, description: "In a fleet, every request of an import into an existing graph names it, so that the files go to its cell", schema: {type: string}}

@@ -645,12 +645,12 @@ final class CommandLineTest {
                 query grow@b `MATCH (a:A) CREATE (a)-[:$('S' + '')]->(a)` | relationship | S A A
                 query grow@b `MATCH ()-[r:R]->() SET r += {n: 1}` | property | R n I64
                 load grow@b --node A=%dir/grow.csv | property | A size I64
-                load grow@b %dir/property.jsonl | property | -- A '--x' String
+                load grow@b %dir/property.jsonl | property | -- A --x String
                 load grow@b %dir/relationship.jsonl | relationship | R A B
                 """;
         for (String line : cases.lines().toList()) {
             String[] parts = line.split(" \\| ", -1);
-            String command = "schema add-%s 'grow@b' %s".formatted(parts[1], parts[2]);
+            String command = "schema add-%s grow@b %s".formatted(parts[1], parts[2]);
             String add = command.replace("'", "");
             script(
                     String.join(

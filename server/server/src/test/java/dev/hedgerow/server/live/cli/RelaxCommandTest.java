@@ -108,7 +108,7 @@ final class RelaxCommandTest {
         String error = run(write.toArray(String[]::new));
         Matcher command = COMMAND.matcher(error);
         assertThat(command.find()).as(error).isTrue();
-        assertThat(command.group(1)).isEqualTo("schema relax 'g@%s' %s", branch, relaxation);
+        assertThat(command.group(1)).isEqualTo("schema relax g@%s %s", branch, relaxation);
         assertThat(run(words(command.group(1))))
                 .doesNotStartWith("exit")
                 .doesNotContain("Nothing to do");
@@ -156,7 +156,7 @@ final class RelaxCommandTest {
     @CsvSource({"1, 2, 1, card out", "3, 1, 1, card in", "3, 2, 2, range share"})
     void ruleOfARelationship(int person, int dog, int share, String relaxation) {
         assertAllowedBy(
-                "'Person:Owns:Dog' " + relaxation,
+                "Person:Owns:Dog " + relaxation,
                 "query",
                 "MATCH (p:Person {id: %d}), (d:Dog {id: %d}) CREATE (p)-[:Owns {share: %d}]->(d)"
                         .formatted(person, dog, share));
