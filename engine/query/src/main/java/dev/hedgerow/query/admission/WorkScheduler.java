@@ -44,7 +44,7 @@ public final class WorkScheduler {
     private static final long STEP_BYTES = 64 << 10;
 
     private static final Duration ADMISSION_MAX = Duration.ofSeconds(30);
-    private static final Duration MEMORY_WAIT_MAX = Duration.ofSeconds(1);
+    private static final Duration MEMORY_WAIT_MAX = Duration.ofSeconds(2);
     private static final Duration MEMORY_POLL = Duration.ofMillis(10);
     private static final Duration FOREVER = Duration.ofDays(3_650);
 
@@ -425,13 +425,13 @@ public final class WorkScheduler {
          * the memory that the others give up.
          */
         private void takeOrWait(long more) {
-            if (borrows && taken > 0) {
+            if ((outer == null ? this : outer).borrows) {
                 if (pool.take(owner, more).isEmpty()) {
                     return;
                 }
                 if (waitingForMemory.add(owner)) {
                     try {
-                        leave();
+                        pause();
                         Deadline end = clock.deadline(MEMORY_WAIT_MAX);
                         while (!end.passed(clock)) {
                             clock.sleep(MEMORY_POLL);

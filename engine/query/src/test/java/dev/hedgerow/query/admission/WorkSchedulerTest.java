@@ -20,6 +20,7 @@ import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
@@ -269,22 +270,24 @@ class WorkSchedulerTest {
     void oneOfTheRequestsThatGrowTogetherGetsItsMemory() {
         var hasBegun = new CyclicBarrier(2);
         var results = new CopyOnWriteArrayList<String>();
+        Function<ResourceAccount, Boolean> work =
+                account -> {
+                    account.reserve(14 * MIB);
+                    assertThatCode(hasBegun::await).doesNotThrowAnyException();
+                    try {
+                        account.reserve(14 * MIB);
+                        return results.add("done");
+                    } catch (HedgerowException e) {
+                        // as long as it takes to unwind, it keeps its memory
+                        clock.sleep(Duration.ofMillis(50));
+                        return results.add(e.failure().name());
+                    }
+                };
         Callable<Boolean> request =
                 () ->
                         scheduler.runBorrowing(
                                 new WorkScheduler.Job("a"),
-                                account -> {
-                                    account.reserve(14 * MIB);
-                                    assertThatCode(hasBegun::await).doesNotThrowAnyException();
-                                    try {
-                                        account.reserve(14 * MIB);
-                                        return results.add("done");
-                                    } catch (HedgerowException e) {
-                                        // as long as it takes to unwind, it keeps its memory
-                                        clock.sleep(Duration.ofMillis(50));
-                                        return results.add(e.failure().name());
-                                    }
-                                });
+                                _ -> scheduler.runBorrowing(new WorkScheduler.Job("a"), work));
 
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             var _ = threads.submit(request);
