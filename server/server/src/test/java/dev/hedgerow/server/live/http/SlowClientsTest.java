@@ -367,9 +367,9 @@ class SlowClientsTest {
         }
 
         void flood(Request request) throws IOException {
-            // Only an administrator can dump a graph.
+            // Only an administrator can dump a graph, or plan an erasure.
             String token =
-                    request.path().equals("/dump")
+                    List.of("/dump", "/erase/dry-run").contains(request.path())
                             ? call(
                                             administrator,
                                             "POST",
