@@ -28,7 +28,7 @@ LEARNED = {
 
 async def remember(db: hedgerow.LocalClient, branch: str, entity: EntityNode) -> None:
     driver = Neo4jDriver(*db.bolt(f"memory@{branch}"))  # its password reaches only this branch
-    await entity.save(driver)
+    await driver.entity_node_ops.save(driver, entity)
     await driver.close()
 
 

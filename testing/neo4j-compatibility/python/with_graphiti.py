@@ -12,9 +12,9 @@ logging.getLogger("neo4j.notifications").disabled = True  # it reads properties 
 from connection import PASSWORD, URI, USER, embed, finish, rows
 from graphiti_core import Graphiti
 from graphiti_core.cross_encoder.client import CrossEncoderClient
+from graphiti_core.driver.neo4j_driver import Neo4jDriver
 from graphiti_core.embedder.client import EmbedderClient
-from graphiti_core.llm_client.client import LLMClient
-from graphiti_core.search import search_config_recipes as recipes
+from graphiti_core.llm_client import LLMClient, LLMRuntime, LLMTransport
 
 
 class Script(LLMClient):
@@ -57,12 +57,13 @@ class Model(EmbedderClient):
 
 class NoReranker(CrossEncoderClient):
     async def rank(self, query, passages):
-        raise AssertionError("the recipes of this script need no reranker")
+        raise AssertionError("the searches of this script need no reranker")
 
 
 async def main():
     script = Script(None)
-    memory = Graphiti(URI, USER, PASSWORD, llm_client=script, embedder=Model(), cross_encoder=NoReranker())
+    runtime = LLMRuntime(LLMTransport(script).model("script"))
+    memory = Graphiti(Neo4jDriver(URI, USER, PASSWORD), llm_runtime=runtime, embedder=Model(), cross_encoder=NoReranker())
     await memory.build_indices_and_constraints()
 
     async def learn(employer, year):
@@ -71,20 +72,20 @@ async def main():
         await memory.add_episode(f"news of {year}", f"Ada Lovelace now works at {employer}.", "news", time, group_id="ada")
 
     await learn("Babbage Engines", 2020)
-    (fact,) = await memory.search("Where is Ada employed?", group_ids=["ada"])
+    (fact,) = (await memory.search("Where is Ada employed?", group_ids=["ada"])).edges
     assert fact.fact == "Ada Lovelace works at Babbage Engines" and fact.invalid_at is None
 
     await learn("Jacquard Looms", 2024)
-    facts = {each.fact.split()[-2]: each for each in await memory.search("Where does Ada work?", group_ids=["ada"])}
+    facts = {each.fact.split()[-2]: each for each in (await memory.search("Where does Ada work?", group_ids=["ada"])).edges}
     assert facts["Babbage"].invalid_at.year == 2024 and facts["Babbage"].expired_at
     assert facts["Jacquard"].invalid_at is None
     assert rows("MATCH (n:Entity) RETURN count(n)") == [[3]]
-    assert await memory.search("Where does Ada work?", group_ids=["bob"]) == []
+    assert (await memory.search("Where does Ada work?", group_ids=["bob"])).edges == []
 
-    nodes = (await memory.search_("Jacquard", recipes.NODE_HYBRID_SEARCH_RRF, ["ada"])).nodes
+    nodes = (await memory.search("Jacquard", group_ids=["ada"], scope="nodes")).nodes
     assert nodes[0].name == "Jacquard Looms"
-    assert (await memory.search_("Babbage", recipes.COMBINED_HYBRID_SEARCH_RRF, ["ada"])).episodes
-    assert await memory.search("works", center_node_uuid=nodes[0].uuid, group_ids=["ada"])
+    assert (await memory.search("Babbage", group_ids=["ada"], scope=["edges", "nodes", "episodes", "communities"])).episodes
+    assert (await memory.search("works", reranker="node_distance", center_node_uuid=nodes[0].uuid, group_ids=["ada"])).edges
     await memory.close()
 
 
