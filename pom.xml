@@ -154,6 +154,7 @@
       <dependency><groupId>com.apicatalog</groupId><artifactId>titanium-rdf-api</artifactId><version>${dep.titanium}</version></dependency>
       <dependency><groupId>com.apicatalog</groupId><artifactId>titanium-rdf-n-quads</artifactId><version>${dep.titanium}</version></dependency>
       <dependency><groupId>org.commonmark</groupId><artifactId>commonmark</artifactId><version>0.33.0</version></dependency>
+      <dependency><groupId>commons-io</groupId><artifactId>commons-io</artifactId><version>2.22.0</version></dependency>
       <dependency><groupId>de.siegmar</groupId><artifactId>fastcsv</artifactId><version>4.4.1</version></dependency>
       <dependency><groupId>org.apache.parquet</groupId><artifactId>parquet-column</artifactId><version>${dep.parquet}</version></dependency>
       <dependency><groupId>org.apache.parquet</groupId><artifactId>parquet-common</artifactId><version>${dep.parquet}</version></dependency>

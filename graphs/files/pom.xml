@@ -14,6 +14,7 @@
   <dependencies>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>hedgerow-kernel</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
+    <dependency><groupId>commons-io</groupId><artifactId>commons-io</artifactId></dependency>
     <dependency><groupId>de.siegmar</groupId><artifactId>fastcsv</artifactId></dependency>
     <dependency><groupId>org.apache.parquet</groupId><artifactId>parquet-column</artifactId></dependency>
     <dependency><groupId>org.apache.parquet</groupId><artifactId>parquet-common</artifactId></dependency>

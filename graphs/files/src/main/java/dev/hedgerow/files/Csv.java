@@ -5,7 +5,6 @@ import dev.hedgerow.files.text.CsvSource;
 import dev.hedgerow.files.text.Input;
 import java.io.InputStream;
 import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -59,7 +58,7 @@ public final class Csv {
      *     error that one is the last
      */
     public record Options(
-            Charset encoding,
+            Optional<Charset> encoding,
             Optional<Character> separator,
             Optional<List<String>> columns,
             Optional<LongConsumer> shortRows,
@@ -67,7 +66,7 @@ public final class Csv {
             Optional<Boolean> skipTotals) {
         private static final Options PLAIN =
                 new Options(
-                        StandardCharsets.UTF_8,
+                        Optional.empty(),
                         Optional.empty(),
                         Optional.empty(),
                         Optional.empty(),

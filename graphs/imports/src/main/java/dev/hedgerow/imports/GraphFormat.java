@@ -180,7 +180,7 @@ public enum GraphFormat {
 
     private static Optional<GraphFormat> of(Path file) {
         String name = FileFormat.name(file);
-        String begin = FileFormat.head(file).replaceFirst("^(\u00ef\u00bb\u00bf)?\\s*", "");
+        String begin = FileFormat.head(file).stripLeading();
         // two columns of integers are a table if the name says so, and no comment objects
         boolean isTable =
                 name.matches(".*\\.(csv|tsv|tab|psv)")

@@ -362,11 +362,9 @@ class SteeredImportTest {
                         Map.of());
 
         assertThat(violations(excel)).singleElement().asString().contains("--encoding");
-        assertThat(
-                        rows(
-                                propose(
-                                        excel.with(excel.choice(), dialect),
-                                        marked.with(marked.choice(), dialect))))
+        assertThatThrownBy(() -> propose(marked.with(marked.choice(), dialect)))
+                .hasMessageContainingAll("b.csv must be UTF-8", "got windows-1252", "--encoding");
+        assertThat(rows(propose(excel.with(excel.choice(), dialect), marked)))
                 .contains(
                         "'Müller','at':'2026-02-01T00:05:00Z','share':12",
                         "'Bär','at':'2026-03-01T06:00:00Z','tags':['a','b,\\\\c']");

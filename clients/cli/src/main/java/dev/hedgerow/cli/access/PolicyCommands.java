@@ -2,12 +2,12 @@ package dev.hedgerow.cli.access;
 
 import dev.hedgerow.api.AccessPolicy;
 import dev.hedgerow.api.UserEndpoints;
+import dev.hedgerow.cli.session.InputFiles;
 import dev.hedgerow.cli.session.PlainCommand;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ShellWords;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -47,7 +47,7 @@ public final class PolicyCommands implements PlainCommand.Group {
             @Option(names = "--if-version", paramLabel = "N") Optional<Long> version) {
         String text;
         try {
-            text = Files.readString(file);
+            text = InputFiles.text(file);
         } catch (IOException e) {
             throw HedgerowException.ofFile(e, "Cannot read the policy file " + file);
         }

@@ -53,8 +53,7 @@ final class MarkdownFacts {
     }
 
     static void read(String text, Consumer<Fact> facts) {
-        String source =
-                FRONT_MATTER.matcher(text.replaceFirst("^\uFEFF", "")).replaceFirst("~~~\n$1~~~");
+        String source = FRONT_MATTER.matcher(text).replaceFirst("~~~\n$1~~~");
         Node document =
                 Parser.builder()
                         .includeSourceSpans(IncludeSourceSpans.BLOCKS)

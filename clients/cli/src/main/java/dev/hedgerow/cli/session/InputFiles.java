@@ -1,13 +1,15 @@
 package dev.hedgerow.cli.session;
 
+import dev.hedgerow.files.JsonTree;
+import dev.hedgerow.files.TextDecoder;
 import java.io.File;
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Reads the input files of commands. */
 public final class InputFiles {
@@ -18,11 +20,17 @@ public final class InputFiles {
         if (Files.isDirectory(file)) {
             throw UsageErrors.of("%s is a directory, not a file".formatted(file));
         }
-        try {
-            return Files.readString(file);
-        } catch (CharacterCodingException e) {
-            throw UsageErrors.of("%s is not valid UTF-8: convert it".formatted(file));
+        try (InputStream bytes = Files.newInputStream(file)) {
+            return text(bytes, file.toString());
         }
+    }
+
+    private static String text(InputStream bytes, String name) throws IOException {
+        String text = TextDecoder.reader(bytes, name, Optional.empty()).readAllAsString();
+        if (!JsonTree.isWellFormed(text)) {
+            throw UsageErrors.of("%s is not valid UTF-8: convert it".formatted(name));
+        }
+        return text;
     }
 
     /**
@@ -53,6 +61,6 @@ public final class InputFiles {
 
     /** The complete standard input. */
     public static String standard() throws IOException {
-        return new String(System.in.readAllBytes(), StandardCharsets.UTF_8);
+        return text(System.in, "The standard input");
     }
 }

@@ -10,9 +10,7 @@ import dev.hedgerow.files.Times;
 import dev.hedgerow.kernel.PackedColumn;
 import dev.hedgerow.kernel.Violation;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.time.LocalDateTime;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
@@ -33,9 +31,6 @@ public final class ColumnLinesSource extends BatchSource {
     private static final Set<String> EDGE_FIELDS = Set.of("edge", "rows", "columns", "from", "to");
 
     private static final int NANOS_PER_MICRO = 1_000;
-
-    /** What malformed UTF-8 becomes. Only a line with it needs the slower, strict decoder. */
-    private static final int REPLACEMENT = 0xFFFD;
 
     private final Input input;
     private final Times times;
@@ -78,14 +73,8 @@ public final class ColumnLinesSource extends BatchSource {
             throw new IllegalArgumentException(
                     "it is longer than %d bytes".formatted(JsonLines.MAX_LINE_BYTES));
         }
-        var text = new String(lines.bytes(), 0, lines.length(), StandardCharsets.UTF_8);
-        if (text.indexOf(REPLACEMENT) >= 0) {
-            var _ =
-                    StandardCharsets.UTF_8
-                            .newDecoder()
-                            .decode(ByteBuffer.wrap(lines.bytes(), 0, lines.length()));
-        }
-        return switch (JsonTreeParser.parse(place, text, false)) {
+
+        return switch (JsonTreeParser.parse(place, lines.text(), false)) {
             case JsonTreeParser.Parsed parsed -> parsed.members();
             case JsonTreeParser.Refused(Violation violation) ->
                     throw new IllegalArgumentException(violation.problem());

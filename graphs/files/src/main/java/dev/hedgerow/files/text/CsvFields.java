@@ -6,11 +6,11 @@ import dev.hedgerow.files.SourceLocation;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The fields of each record of a CSV file; see {@link Csv#fields}. */
@@ -21,7 +21,7 @@ public final class CsvFields implements Iterator<List<@Nullable String>> {
     public CsvFields(InputStream bytes, char separator) {
         this.iterator =
                 CsvSource.reader(
-                                CsvSource.decoded(bytes, StandardCharsets.UTF_8),
+                                CsvSource.decoded(bytes, "CSV", Optional.empty()),
                                 separator,
                                 records)
                         .iterator();

@@ -16,8 +16,6 @@ import java.util.stream.Stream;
 
 /** The fields of the record that was read last, in UTF-8 and without their quotes. */
 final class CsvRecords extends CsvCallbackHandler<CsvRecords> {
-    /** Replaces bytes that are not UTF-8: a code point that no text may contain. */
-    static final String BROKEN = "\uFFFF";
 
     /** The messages for a record that is too long, including the library's own. */
     static final String TOO_LONG = "maximum buffer size";
@@ -203,7 +201,7 @@ final class CsvRecords extends CsvCallbackHandler<CsvRecords> {
 
     /** Writes a field that is not ASCII, and returns its bytes. */
     private int encode(String text) {
-        if (broken < 0 && (text.contains(BROKEN) || !JsonTree.isWellFormed(text))) {
+        if (broken < 0 && !JsonTree.isWellFormed(text)) {
             broken = size;
         }
         byte[] utf8 = text.getBytes(UTF_8);

@@ -8,15 +8,14 @@ import dev.hedgerow.files.Csv;
 import dev.hedgerow.files.CsvLayout;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.SourceLocation;
+import dev.hedgerow.files.TextDecoder;
 import dev.hedgerow.kernel.Violation;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.nio.CharBuffer;
 import java.nio.charset.Charset;
-import java.nio.charset.CodingErrorAction;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
@@ -60,7 +59,7 @@ public final class CsvSource extends BatchSource {
         this.options = options;
         this.mapping = mapping;
         this.input = input;
-        BufferedReader text = decoded(input, options.encoding());
+        BufferedReader text = decoded(input, input.name(), options.encoding());
         String head = head(text);
         Matcher declared = SEPARATOR_LINE.matcher(head);
         boolean isDeclared = declared.lookingAt();
@@ -117,14 +116,12 @@ public final class CsvSource extends BatchSource {
                 && fields.stream().skip(1).allMatch(field -> field.startsWith(" "));
     }
 
-    static BufferedReader decoded(InputStream bytes, Charset encoding) {
-        var decoder =
-                encoding.newDecoder()
-                        .onMalformedInput(CodingErrorAction.REPLACE)
-                        .onUnmappableCharacter(CodingErrorAction.REPLACE)
-                        .replaceWith(CsvRecords.BROKEN);
-        return new BufferedReader(
-                new InputStreamReader(new BomSkippingStream(bytes), decoder), HEADER_MAX);
+    static BufferedReader decoded(InputStream bytes, String name, Optional<Charset> encoding) {
+        try {
+            return new BufferedReader(TextDecoder.reader(bytes, name, encoding), HEADER_MAX);
+        } catch (IOException e) {
+            throw Input.failed(name, e);
+        }
     }
 
     static CsvReader<CsvRecords> reader(BufferedReader text, char separator, CsvRecords records) {

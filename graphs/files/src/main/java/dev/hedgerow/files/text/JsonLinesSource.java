@@ -9,10 +9,7 @@ import dev.hedgerow.files.SourceLocation;
 import dev.hedgerow.kernel.AppliedMigration;
 import dev.hedgerow.kernel.Violation;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.CharsetDecoder;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -21,12 +18,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads rows from a file of JSON Lines; see {@link JsonLines} for the format. */
 public final class JsonLinesSource implements RowSource {
-    private static final char REPLACEMENT = '\ufffd';
 
     private final Input input;
     private final BiFunction<SourceLocation, String, Row> parser;
     private final Lines lines;
-    private final CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder();
 
     /** Null until the first line was read. */
     private @Nullable List<AppliedMigration> migrations;
@@ -45,7 +40,7 @@ public final class JsonLinesSource implements RowSource {
     public JsonLinesSource(Input input, BiFunction<SourceLocation, String, Row> parser) {
         this.input = input;
         this.parser = parser;
-        this.lines = new Lines(new BomSkippingStream(input), JsonLines.MAX_LINE_BYTES);
+        this.lines = new Lines(input, JsonLines.MAX_LINE_BYTES);
     }
 
     @Override
@@ -95,11 +90,7 @@ public final class JsonLinesSource implements RowSource {
                             sourceLocation, new Violation(sourceLocation.toString(), problem)));
         }
         try {
-            var text = new String(lines.bytes(), 0, lines.length(), StandardCharsets.UTF_8);
-            if (text.indexOf(REPLACEMENT) >= 0) {
-                // the replacement character stands for an invalid one, or for itself
-                text = decoder.decode(ByteBuffer.wrap(lines.bytes(), 0, lines.length())).toString();
-            }
+            String text = lines.text();
             return text.isBlank()
                     ? Optional.empty()
                     : Optional.of(parser.apply(sourceLocation, text));

@@ -1,14 +1,18 @@
 package dev.hedgerow.files.text;
 
+import dev.hedgerow.files.TextDecoder;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** Lines of bytes without their line ends ({@code \n} or {@code \r\n}), of bounded length. */
+/** Lines of UTF-8 without their line ends ({@code \n} or {@code \r\n}), of bounded length. */
 final class Lines {
     private static final int BUFFER_BYTES = 1 << 16;
 
-    private final InputStream stream;
+    private InputStream stream;
     private final int maxBytes;
     private final byte[] buffer = new byte[BUFFER_BYTES];
     private int position;
@@ -25,6 +29,7 @@ final class Lines {
 
     /** Moves to the next line; false at the end. */
     boolean next() throws IOException {
+        stream = number == 0 ? TextDecoder.unmarked(stream) : stream;
         length = 0;
         tooLong = false;
         boolean begun = false;
@@ -60,13 +65,16 @@ final class Lines {
         return tooLong;
     }
 
-    /** The line, in the first {@link #length()} bytes; overwritten by the next one. */
-    byte[] bytes() {
-        return line;
-    }
-
-    int length() {
-        return length;
+    /** The line, which must be UTF-8. */
+    String text() throws CharacterCodingException {
+        var text = new String(line, 0, length, StandardCharsets.UTF_8);
+        // Only a line with the replacement character needs the slower, strict decoder.
+        return text.indexOf('\ufffd') < 0
+                ? text
+                : StandardCharsets.UTF_8
+                        .newDecoder()
+                        .decode(ByteBuffer.wrap(line, 0, length))
+                        .toString();
     }
 
     private void add(int count) {

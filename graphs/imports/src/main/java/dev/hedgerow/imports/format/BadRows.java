@@ -5,12 +5,12 @@ import dev.hedgerow.files.Csv;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowBatch;
 import dev.hedgerow.files.RowSource;
+import dev.hedgerow.files.TextDecoder;
 import dev.hedgerow.imports.Dialect;
 import dev.hedgerow.imports.column.ImportResources;
 import dev.hedgerow.kernel.SpreadsheetCells;
 import dev.hedgerow.kernel.Violation;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.io.LineNumberReader;
 import java.io.Writer;
 import java.nio.file.Path;
@@ -107,8 +107,8 @@ public final class BadRows {
     public void write(Dialect dialect, Writer target) throws IOException {
         try (var text =
                 new LineNumberReader(
-                        new InputStreamReader(
-                                Compression.open(path), FileFormat.encoding(path, dialect)))) {
+                        TextDecoder.reader(
+                                Compression.open(path), path.toString(), dialect.encoding()))) {
             String header = read(text, 1, firstLine);
             for (Entry entry : entries) {
                 ImportResources.account().checkpoint();

@@ -8,14 +8,13 @@ import dev.hedgerow.files.JsonObjects;
 import dev.hedgerow.files.Parquet;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowSource;
+import dev.hedgerow.files.TextDecoder;
 import dev.hedgerow.imports.Dialect;
 import dev.hedgerow.imports.column.ColumnProfile;
 import dev.hedgerow.imports.column.ImportResources;
 import dev.hedgerow.kernel.HedgerowException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -44,7 +43,7 @@ public enum FileFormat {
     private static final int HEAD_BYTES = 4096;
     private static final int SAMPLE_ROWS = 20;
     private static final int TITLE_LINES_MAX = 10;
-    private static final String UTF_8_MARK = "\u00ef\u00bb\u00bf";
+
     private static final Pattern XML = Pattern.compile("<(\\?xml|!--|!DOCTYPE|graphml|gexf|html)");
     private static final Pattern JSON = Pattern.compile("(\\[\\s*+)?\\{\\s*+\"[^\"]*+\"\\s*+:");
     private static final Pattern OPEN_OBJECT = Pattern.compile("\\{([^\\n]*[\\[{])?[ \\r]*\\n");
@@ -64,7 +63,7 @@ public enum FileFormat {
      */
     public static FileFormat of(Path path, Dialect dialect) {
         String name = name(path);
-        String head = head(path).replaceFirst("^(" + UTF_8_MARK + ")?\\s*", "");
+        String head = head(path).stripLeading();
         if (head.startsWith("PAR1\u0015") && !isPacked(path)) {
             return PARQUET;
         }
@@ -125,13 +124,13 @@ public enum FileFormat {
                         CsvLayout.node(JsonObjects.TYPE + "=file")
                                 .withFile(path)
                                 .withNullWords(words);
-                Charset encoding = encoding(path, dialect);
+
                 yield Csv.of(
                         layout,
                         Compression.open(path),
                         size,
                         new Csv.Options(
-                                encoding,
+                                dialect.encoding(),
                                 dialect.separator(),
                                 dialect.header().filter(has -> !has).map(_ -> dialect.columns()),
                                 shortRows,
@@ -139,17 +138,6 @@ public enum FileFormat {
                                 dialect.skipTotals()));
             }
         };
-    }
-
-    /** A byte order mark overrides the dialect. */
-    static Charset encoding(Path path, Dialect dialect) {
-        String head = head(path);
-        if (head.startsWith("\u00ff\u00fe") || head.startsWith("\u00fe\u00ff")) {
-            return StandardCharsets.UTF_16;
-        }
-        return dialect.encoding()
-                .filter(_ -> !head.startsWith(UTF_8_MARK))
-                .orElse(StandardCharsets.UTF_8);
     }
 
     /**
@@ -256,10 +244,10 @@ public enum FileFormat {
         return !name(path).equalsIgnoreCase(String.valueOf(path.getFileName()));
     }
 
-    /** The first bytes of a file's content, as ISO 8859-1. */
+    /** The {@linkplain TextDecoder#head first bytes} of a file's content. */
     public static String head(Path path) {
         try (InputStream bytes = Compression.open(path)) {
-            return new String(bytes.readNBytes(HEAD_BYTES), StandardCharsets.ISO_8859_1);
+            return TextDecoder.head(bytes, HEAD_BYTES);
         } catch (IOException e) {
             throw isPacked(path)
                     ? Compression.damaged(path, e)

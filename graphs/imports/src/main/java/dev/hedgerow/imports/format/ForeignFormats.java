@@ -134,7 +134,7 @@ public final class ForeignFormats {
     static boolean canBeCsv(String head) {
         return SEVERAL_COLUMNS.matcher(head).lookingAt()
                 && !SENTENCE.matcher(head).lookingAt()
-                && (head.indexOf(0) < 0 || head.matches("(?s)[\\xfe\\xff]{2}.*"));
+                && head.indexOf(0) < 0;
     }
 
     /** Only its name tells a table with one column from any other text. */

@@ -135,11 +135,7 @@ public final class Gml {
     /** Skips comments too. Returns whether something follows. */
     private boolean skipSpace() {
         for (boolean isComment = false;
-                next >= 0
-                        && (isComment
-                                || next == '#'
-                                || next == '\ufeff'
-                                || Character.isWhitespace(next));
+                next >= 0 && (isComment || next == '#' || Character.isWhitespace(next));
                 next = GraphFile.next(input)) {
             isComment = next != '\n' && (isComment || next == '#');
         }

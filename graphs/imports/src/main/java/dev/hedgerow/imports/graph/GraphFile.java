@@ -5,6 +5,7 @@ import dev.hedgerow.files.Csv;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowSource;
 import dev.hedgerow.files.SourceLocation;
+import dev.hedgerow.files.TextDecoder;
 import dev.hedgerow.imports.InputFile;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -14,12 +15,8 @@ import java.io.FilterInputStream;
 import java.io.FilterReader;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.io.Reader;
 import java.io.UncheckedIOException;
-import java.nio.charset.CharsetDecoder;
-import java.nio.charset.CodingErrorAction;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.util.Iterator;
@@ -34,9 +31,6 @@ public final class GraphFile {
     private static final long BYTES_FREE = 1L << 30;
     private static final int EXPANSION_MAX = 100;
     private static final int REPORT_BYTES = 1 << 20;
-
-    /** An unpaired surrogate, which no valid text has. */
-    private static final char BROKEN = '\ud800';
 
     private final Path path;
     private final InputFile.Progress progress;
@@ -124,16 +118,10 @@ public final class GraphFile {
         }
     }
 
-    /** Passes the text, in UTF-8. Its {@code read()} counts the lines. */
+    /** Passes the text. Its {@code read()} counts the lines. */
     public void text(Consumer<Reader> consumer) {
-        read(bytes -> {
-            CharsetDecoder decoder =
-                    StandardCharsets.UTF_8
-                            .newDecoder()
-                            .onMalformedInput(CodingErrorAction.REPLACE)
-                            .replaceWith(String.valueOf(BROKEN));
-            consumer.accept(new Text(new InputStreamReader(bytes, decoder)));
-        });
+        read(bytes ->
+                consumer.accept(new Text(TextDecoder.reader(bytes, name(), Optional.empty()))));
     }
 
     /** Unlike a {@code BufferedReader}, it takes no lock for each character. */
@@ -155,7 +143,7 @@ public final class GraphFile {
             }
             int next = limit < 0 ? -1 : buffer[position++];
             // the same character begins the pairs of the first 1,024 supplementary code points
-            if (last == BROKEN && !Character.isLowSurrogate((char) next)) {
+            if (last == TextDecoder.BROKEN && !Character.isLowSurrogate((char) next)) {
                 throw new IllegalArgumentException("the text is not UTF-8");
             }
             line += last == '\n' && next >= 0 ? 1 : 0;
@@ -182,9 +170,7 @@ public final class GraphFile {
                     if (text.length() == Csv.MAX_RECORD_CHARACTERS) {
                         throw new IllegalArgumentException("the line exceeds 4 MiB");
                     }
-                    if (next != '\ufeff' || line > 1) {
-                        text.append((char) next);
-                    }
+                    text.append((char) next);
                 } else {
                     String whole =
                             text.substring(
