@@ -37,9 +37,9 @@ import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.SchemaStep;
 import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.uploads.ImportFolder.Converted;
+import dev.hedgerow.uploads.StructureCheck.Mapping;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -83,7 +83,9 @@ final class DatasetMapper implements TargetGraph {
     private final Map<String, String> by;
     private final List<Dataset> datasets;
     private final Dataset before;
-    private final StructureCheck release;
+    private final ImportQuestions questions;
+    private final List<Import.ImportQuestion> replacements = new ArrayList<>();
+    private Mapping release = new Mapping(Map.of(), Map.of());
     private final Map<List<Object>, Dataset.Table> after = new LinkedHashMap<>();
     private final Map<String, ImportRequest.Table> rules = new HashMap<>();
 
@@ -117,12 +119,12 @@ final class DatasetMapper implements TargetGraph {
         datasets.addFirst(before);
         put(table(true, Dataset.GRAPH_FILES));
         before.tables().forEach(this::put);
-        release = new StructureCheck(choices, before, graph);
+        questions = new ImportQuestions(choices);
     }
 
     /** Fails with a question if the files belong to a dataset that the request does not name. */
     void checkDataset(List<String> files) {
-        release.checkDataset(datasets, files);
+        questions.requireDataset(datasets, files);
     }
 
     static String checkedName(String name) {
@@ -206,10 +208,7 @@ final class DatasetMapper implements TargetGraph {
 
     /** The table that had a file of this name, or else of the same name with another date. */
     Optional<Dataset.Table> tableOf(String file) {
-        return before.tables().stream()
-                .filter(table -> !table.name().equals(Dataset.GRAPH_FILES))
-                .filter(table -> similarity(table.files(), file) > 0)
-                .max(Comparator.comparingInt(table -> similarity(table.files(), file)));
+        return KnownTable.byName(before, file);
     }
 
     /** The separator of an earlier edge list of this name. */
@@ -234,21 +233,38 @@ final class DatasetMapper implements TargetGraph {
         Optional<Schema> given = choices.schema().map(text -> Schemas.parse("schema", text));
         given.ifPresent(this::requireAdditive);
         Optional<Schema> schema = isOpen ? declared(files) : given.or(() -> current);
-        schema.ifPresent(all -> release.assign(files, all, this::tableOf));
+        if (schema.isPresent() && graph.isPresent()) {
+            var evidence = new ValueComparison(graph.get(), before.name());
+            release =
+                    switch (StructureCheck.of(
+                            before, schema.get(), files, questions, syncs, evidence)) {
+                        case Mapping mapping -> mapping;
+                        case StructureCheck.Questions(var open) -> throw questions.unanswered(open);
+                    };
+        }
         inputs =
                 files.stream()
-                        .map(file ->
-                                release.remembered(file, choices.nulls().isPresent(), isIncluded))
+                        .map(file -> remembered(file, isIncluded))
                         .map(file -> isOpen ? keyed(file) : file)
                         .toList();
-        release.questions.requireAnswered();
-        missing = missing.or(release::missingNodes);
+        missing =
+                missing.or(() ->
+                        release.files().values().stream()
+                                .flatMap(each -> each.table().options.missing().stream())
+                                .findFirst());
         var repeated = RepeatedKeys.valueOf(choices.repeated().map(Enum::name).orElse("LAST"));
         var missingNodes = MissingNodes.valueOf(missing.map(Enum::name).orElse("CREATE"));
         var options = new ImportOptions(repeated, missingNodes, syncs, graph.map(_ -> this));
         return schema.isPresent()
                 ? Proposal.of(inputs, release.relaxed(schema.get()), options, folder)
                 : Proposal.of(inputs, options, folder);
+    }
+
+    private InputFile remembered(InputFile file, BiPredicate<Path, String> isIncluded) {
+        StructureCheck.KnownFile known = release.files().get(file.path());
+        return known == null
+                ? file
+                : known.table().withOptions(known.file(), choices.nulls().isPresent(), isIncluded);
     }
 
     /** A schema file from before a schema change would undo that change. */
@@ -349,7 +365,7 @@ final class DatasetMapper implements TargetGraph {
                 proposal.tables().stream()
                         .map(table -> type(schema, table.type()).orElseThrow().declaredName())
                         .collect(Collectors.toSet()));
-        release.tables().forEach(table -> put(table.updated()));
+        release.tables().values().forEach(table -> put(table.updated()));
         proposal.tables().forEach(table -> add(table, proposal));
         for (var each : proposal.referenceTypes().entrySet()) {
             Kind kind = each.getValue() ? Kind.REFERENCE_LIST : Kind.REFERENCE;
@@ -362,7 +378,7 @@ final class DatasetMapper implements TargetGraph {
         if (syncs && !before.tables().isEmpty()) {
             prepareSync(proposal);
         }
-        release.tables().forEach(table -> table.markDropped(rules));
+        release.tables().values().forEach(table -> table.markDropped(rules));
         if (graph.isPresent()) {
             refusals.addAll(proposal.badCells());
         }
@@ -384,7 +400,9 @@ final class DatasetMapper implements TargetGraph {
     }
 
     private Converted converted(Schema schema, Supplier<List<RowSource>> rows, Format format) {
-        release.questions.requireAnswered();
+        if (!replacements.isEmpty()) {
+            throw questions.unanswered(replacements);
+        }
         return new Converted(
                 schema,
                 current,
@@ -591,13 +609,14 @@ final class DatasetMapper implements TargetGraph {
 
     /** The file names of a table after this import. */
     private List<String> files(Dataset.Table old, List<String> names) {
-        release.confirmReplacement(old, names);
-        return syncs
-                ? names
-                : Stream.concat(old.files().stream(), names.stream())
-                        .distinct()
-                        .limit(FILES_MAX)
-                        .toList();
+        if (syncs) {
+            questions.aboutReplacement(before, old, names).ifPresent(replacements::add);
+            return names;
+        }
+        return Stream.concat(old.files().stream(), names.stream())
+                .distinct()
+                .limit(FILES_MAX)
+                .toList();
     }
 
     /**

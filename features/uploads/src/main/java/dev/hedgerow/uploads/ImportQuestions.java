@@ -1,34 +1,40 @@
 package dev.hedgerow.uploads;
 
+import static dev.hedgerow.uploads.KnownTable.similarity;
+
 import dev.hedgerow.api.Import.ImportAnswer;
 import dev.hedgerow.api.Import.ImportChoices;
 import dev.hedgerow.api.Import.ImportQuestion;
 import dev.hedgerow.core.route.Call;
+import dev.hedgerow.graph.Dataset;
 import dev.hedgerow.imports.InputFile;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ShellWords;
+import dev.hedgerow.kernel.ValueMap;
 import dev.hedgerow.uploads.StoredAnswer.Kind;
+import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
-/** The answers that a request for a proposal gives, and the questions that remain open. */
+/** The answers that a request for a proposal gives, and the questions about whole datasets. */
 final class ImportQuestions {
 
     private static final int QUESTIONS_MAX = 200;
 
-    private final String graph;
+    private final ImportChoices choices;
     private final Map<String, String> given;
-    private final Map<String, ImportQuestion> open = new LinkedHashMap<>();
 
     ImportQuestions(ImportChoices choices) {
-        graph = choices.graph().orElse("");
+        this.choices = choices;
         given = new TreeMap<>(choices.answers().orElse(Map.of()));
         given.forEach((subject, answer) -> {
             if (!answer.matches("(?s)dropped|kept|renamed:.+")) {
@@ -95,32 +101,92 @@ final class ImportQuestions {
                         : "%s (%.0f%% of the sampled values match)".formatted(text, 100 * share));
     }
 
-    static ImportAnswer dataset(String name, String text) {
-        return new ImportAnswer(
-                text, ShellWords.of("--dataset", name), Map.of(), Optional.of(name));
-    }
-
-    void ask(String subject, String text, List<ImportAnswer> answers) {
-        if (open.size() < QUESTIONS_MAX) {
-            open.putIfAbsent(subject, new ImportQuestion(subject, text, answers));
-        }
+    private static ImportAnswer dataset(Dataset dataset, String text) {
+        String name = dataset.name();
+        return new ImportAnswer(text, ShellWords.of("--dataset", name), Map.of(), Optional.of(name));
     }
 
     /**
-     * @throws HedgerowException ANSWER_REQUIRED if a question is open
+     * Fails with a question unless the default dataset knows each file as well as the named ones
+     * do.
+     *
+     * @param all begins with the dataset of the request
      */
-    void requireAnswered() {
-        if (!open.isEmpty()) {
-            throw HedgerowException.of(
-                    Failure.ANSWER_REQUIRED,
-                    "Nothing was imported into %s: answer %s, and import again"
-                            .formatted(
-                                    graph,
-                                    open.size() == 1
-                                            ? "the question about "
-                                                    + open.keySet().iterator().next()
-                                            : open.size() + " questions"),
-                    Map.of("questions", List.copyOf(open.values())));
+    void requireDataset(List<Dataset> all, List<String> files) {
+        Set<String> own = files(all.getFirst());
+        List<String> unknown = files.stream().filter(file -> !own.contains(file)).toList();
+        var offered = new ArrayList<ImportAnswer>();
+        for (Dataset other :
+                choices.dataset().isPresent() ? List.<Dataset>of() : all.subList(1, all.size())) {
+            Set<String> others = files(other);
+            if (unknown.stream()
+                    .anyMatch(file -> similarity(others, file) > similarity(own, file))) {
+                offered.add(
+                        dataset(
+                                other,
+                                "To '%s': they are its next release".formatted(other.name())));
+            }
         }
+        if (!offered.isEmpty()) {
+            String text =
+                    "A named dataset has imported files like these. To which dataset do they belong?";
+            offered.add(
+                    dataset(
+                            all.getFirst(),
+                            "To '%s': they have another source".formatted(all.getFirst().name())));
+            throw unanswered(List.of(new ImportQuestion("the dataset", text, offered)));
+        }
+    }
+
+    private static Set<String> files(Dataset dataset) {
+        return dataset.tables().stream()
+                .flatMap(table -> table.files().stream())
+                .collect(Collectors.toSet());
+    }
+
+    /**
+     * A sync deletes the rows of a table's files that it lacks. A named dataset expects new names.
+     */
+    Optional<ImportQuestion> aboutReplacement(
+            Dataset dataset, Dataset.Table old, List<String> names) {
+        var absent = new ArrayList<>(old.files());
+        absent.removeAll(ValueMap.setOf(names));
+        boolean hasNewName =
+                !ValueMap.setOf(old.files()).containsAll(names) || TableOptions.of(old).isEmpty();
+        boolean isConfirmed =
+                forFile(absent).filter(each -> each.kind() == Kind.DROPPED).isPresent();
+        if (absent.isEmpty() || (choices.dataset().isPresent() && hasNewName) || isConfirmed) {
+            return Optional.empty();
+        }
+        String file = absent.getFirst();
+        String more = absent.size() > 1 ? " and %d more".formatted(absent.size() - 1) : "";
+        String all = ": these are all current files of the table";
+        String text =
+                "The sync lacks %s%s, and would delete the rows that were imported from there. Add the missing files, or confirm this."
+                        .formatted(file, more);
+        ImportAnswer answer =
+                hasNewName
+                        ? dataset(dataset, "Replaced" + all)
+                        : answer(file, "dropped", "Dropped" + all);
+        return Optional.of(new ImportQuestion(file, text, List.of(answer)));
+    }
+
+    /** ANSWER_REQUIRED, with the first question about each subject. */
+    HedgerowException unanswered(List<ImportQuestion> questions) {
+        var subjects = new HashSet<String>();
+        List<ImportQuestion> open =
+                questions.stream()
+                        .filter(each -> subjects.add(each.subject()))
+                        .limit(QUESTIONS_MAX)
+                        .toList();
+        String what =
+                open.size() == 1
+                        ? "the question about " + open.getFirst().subject()
+                        : open.size() + " questions";
+        return HedgerowException.of(
+                Failure.ANSWER_REQUIRED,
+                "Nothing was imported into %s: answer %s, and import again"
+                        .formatted(choices.graph().orElse(""), what),
+                Map.of("questions", open));
     }
 }

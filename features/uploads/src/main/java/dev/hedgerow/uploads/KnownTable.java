@@ -295,6 +295,15 @@ final class KnownTable {
                 : names.stream().map(InputFile::typeName).anyMatch(type::equals) ? 1 : 0;
     }
 
+    /** The table that had a file of this name, or else of the same name with another date. */
+    static Optional<Dataset.Table> byName(Dataset dataset, String file) {
+        return dataset.tables().stream()
+                .filter(table ->
+                        !table.name().equals(Dataset.GRAPH_FILES)
+                                && similarity(table.files(), file) > 0)
+                .max(Comparator.comparingInt(table -> similarity(table.files(), file)));
+    }
+
     /** The mapping with the answers of this import, and without the files that were renamed. */
     Dataset.Table updated() {
         // While one file has a column, the answer for another must not clear it in a partial

@@ -4,117 +4,120 @@ import static dev.hedgerow.uploads.ImportQuestions.answer;
 import static dev.hedgerow.uploads.ImportQuestions.renamed;
 import static dev.hedgerow.uploads.KnownTable.similarity;
 
-import dev.hedgerow.api.Import;
 import dev.hedgerow.api.Import.ImportAnswer;
-import dev.hedgerow.api.Import.ImportChoices;
+import dev.hedgerow.api.Import.ImportQuestion;
 import dev.hedgerow.files.Parts;
 import dev.hedgerow.graph.Dataset;
-import dev.hedgerow.graph.GraphView;
+import dev.hedgerow.imports.ColumnAliases;
 import dev.hedgerow.imports.InputFile;
 import dev.hedgerow.imports.SchemaEdit;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.kernel.ValueMap;
 import dev.hedgerow.schema.EntityType;
+import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.uploads.StoredAnswer.Kind;
 import dev.hedgerow.uploads.ValueComparison.Pair;
+import dev.hedgerow.uploads.ValueComparison.Source;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Compares the files of a release with the mapping of their dataset, and asks about what is missing
- * (decision 0142). It reads only headers, unless there is a new file or column to compare.
+ * Compares the files of a release with the mapping of their dataset (decision 0142), as a pure
+ * function: {@link #of} returns the next mapping, or questions about what is missing. It sees the
+ * files and the graph only through its {@link Evidence}.
  *
- * <p>The questions come in rounds, because each depends on the answers before it: the dataset, the
- * table of each file, and then the {@linkplain ColumnCheck columns}.
+ * <p>The questions come in rounds, because those about columns depend on the table of each file.
  */
 final class StructureCheck {
-    final ImportQuestions questions;
+    private static final int RENAMES_MAX = 8;
 
-    private final Dataset dataset;
+    /** Headers, and values if there is a new file or column to compare. */
+    interface Evidence {
+        /** The file with the stored options that apply to its format. */
+        InputFile read(InputFile file, TableOptions stored);
+
+        /** The names in a file, as far as they suffice. */
+        Set<String> header(InputFile file, Predicate<Set<String>> suffice);
+
+        /** By subject and candidate, the share of values that equal the baseline. */
+        Map<String, Map<String, Double>> shares(
+                List<InputFile> files, Function<InputFile, Stream<Pair>> pairsOf);
+
+        /** The properties for which any row of a table has a value or a decision. */
+        Set<String> usedProperties(String table);
+    }
+
+    sealed interface Outcome {}
+
+    record Questions(List<ImportQuestion> open) implements Outcome {}
+
+    /**
+     * @param tables by name, with the answers of this release
+     * @param files those that belong to one of them
+     */
+    record Mapping(Map<String, KnownTable> tables, Map<Path, KnownFile> files) implements Outcome {
+        /**
+         * The schema in which the properties of missing columns are optional, as new rows lack
+         * them. Only a given answer does that: a stored one must not undo a later declaration.
+         */
+        Schema relaxed(Schema schema) {
+            var missing = new HashMap<String, Set<String>>();
+            tables.forEach((name, table) -> missing.put(name, table.properties(table.answered)));
+            return missing.values().stream().allMatch(Set::isEmpty)
+                    ? schema
+                    : SchemaEdit.optional(
+                            schema,
+                            (type, each) ->
+                                    each.isRequired()
+                                            && missing.getOrDefault(Dataset.nameOf(type), Set.of())
+                                                    .contains(each.name()));
+        }
+
+        boolean isDropped(String table) {
+            return tables.containsKey(table) && tables.get(table).isDropped;
+        }
+    }
+
+    /** A file with the dialect and the column names of its table. */
+    record KnownFile(KnownTable table, InputFile file) {}
+
+    private final ImportQuestions answers;
     private final boolean syncs;
-    private final boolean namesDataset;
-    private final Optional<ValueComparison> comparison;
-
-    /** By name. */
+    private final Evidence evidence;
     private final Map<String, KnownTable> known = new LinkedHashMap<>();
-
     private final Map<Path, KnownTable> tableOfFile = new LinkedHashMap<>();
+    private final List<ImportQuestion> open = new ArrayList<>();
 
-    /**
-     * @param graph empty for a new graph
-     */
-    StructureCheck(ImportChoices choices, Dataset dataset, Optional<GraphView> graph) {
-        questions = new ImportQuestions(choices);
-        this.dataset = dataset;
-        comparison = graph.map(view -> new ValueComparison(view, dataset.name()));
-        syncs = choices.sync().orElse(false);
-        namesDataset = choices.dataset().isPresent();
+    private StructureCheck(ImportQuestions answers, boolean syncs, Evidence evidence) {
+        this.answers = answers;
+        this.syncs = syncs;
+        this.evidence = evidence;
     }
 
-    /** The tables that {@link #assign} has found in the mapping. */
-    Collection<KnownTable> tables() {
-        return known.values();
-    }
-
-    /** Asks unless the default dataset knows each file as well as the named ones do. */
-    void checkDataset(List<Dataset> all, List<String> files) {
-        if (namesDataset || all.size() == 1) {
-            return;
-        }
-        Function<Dataset, Set<String>> names =
-                each ->
-                        each.tables().stream()
-                                .flatMap(table -> table.files().stream())
-                                .collect(Collectors.toSet());
-        Set<String> own = names.apply(dataset);
-        List<String> unknown = files.stream().filter(file -> !own.contains(file)).toList();
-        var offered = new ArrayList<ImportAnswer>();
-        for (Dataset other : all) {
-            Set<String> others = names.apply(other);
-            if (unknown.stream()
-                    .anyMatch(file -> similarity(others, file) > similarity(own, file))) {
-                offered.add(
-                        ImportQuestions.dataset(
-                                other.name(),
-                                "To '%s': they are its next release".formatted(other.name())));
-            }
-        }
-        if (!offered.isEmpty()) {
-            offered.add(
-                    ImportQuestions.dataset(
-                            dataset.name(),
-                            "To '%s': they have another source".formatted(dataset.name())));
-            questions.ask(
-                    "the dataset",
-                    "A named dataset has imported files like these. To which dataset do they belong?",
-                    offered);
-            questions.requireAnswered();
-        }
-    }
-
-    /**
-     * Finds the table of each file, and asks about the tables that lack one.
-     *
-     * @param byName finds the table that had a file in the last release
-     */
-    void assign(
-            List<InputFile> files,
+    static Outcome of(
+            Dataset dataset,
             Schema schema,
-            Function<String, Optional<Dataset.Table>> byName) {
+            List<InputFile> files,
+            ImportQuestions answers,
+            boolean syncs,
+            Evidence evidence) {
+        return new StructureCheck(answers, syncs, evidence).run(dataset, schema, files);
+    }
+
+    private Outcome run(Dataset dataset, Schema schema, List<InputFile> files) {
         for (Dataset.Table table : dataset.tables()) {
             Optional<EntityType> type = DatasetMapper.type(schema, table.name());
             TableOptions.of(table)
@@ -122,28 +125,39 @@ final class StructureCheck {
                             type.map(each -> new KnownTable(table, each, options, schema)))
                     .ifPresent(each -> known.put(table.name(), each));
         }
-        if (known.isEmpty()) {
-            return;
-        }
         for (InputFile file : files) {
-            tableOf(file, byName.apply(file.name()))
+            tableOf(file, KnownTable.byName(dataset, file.name()))
                     .ifPresent(table -> tableOfFile.put(file.path(), table));
         }
-        for (InputFile file : files) {
+        if (!known.isEmpty()) {
+            checkFiles(files);
+        }
+        var mapped = new LinkedHashMap<Path, KnownFile>();
+        for (InputFile file : open.isEmpty() ? files : List.<InputFile>of()) {
             KnownTable table = tableOfFile.get(file.path());
-            if (table != null
-                    && Parts.isPart(file.name())
-                    && !table.isCoveredBy(table.namesOfParts, file.leftOut())) {
-                table.namesOfParts.addAll(
-                        table.options
-                                .withDialect(file)
-                                .names(names -> table.isCoveredBy(names, file.leftOut())));
+            if (table != null) {
+                InputFile read = evidence.read(file, table.options);
+                mapped.put(file.path(), new KnownFile(table, read));
+                if (Parts.isPart(file.name())
+                        && !table.isCoveredBy(table.namesOfParts, file.leftOut())) {
+                    table.namesOfParts.addAll(
+                            evidence.header(
+                                    read, names -> table.isCoveredBy(names, file.leftOut())));
+                }
             }
         }
+        mapped.replaceAll((_, each) ->
+                new KnownFile(
+                        each.table(),
+                        new Columns(each.file(), each.table()).run().on(each.file())));
+        return open.isEmpty() ? new Mapping(known, mapped) : new Questions(open);
+    }
+
+    /** Asks about the tables that lack a file. */
+    private void checkFiles(List<InputFile> files) {
         List<InputFile> unknown =
                 files.stream().filter(file -> !tableOfFile.containsKey(file.path())).toList();
-        Map<String, Map<String, Double>> shares =
-                comparison.orElseThrow().shares(unknown, this::pairs);
+        Map<String, Map<String, Double>> shares = evidence.shares(unknown, this::pairs);
         for (KnownTable table : known.values()) {
             var candidates = new TreeMap<>(shares.getOrDefault(table.mapping.name(), Map.of()));
             unknown.forEach(file -> candidates.putIfAbsent(file.name(), 0.0));
@@ -154,7 +168,6 @@ final class StructureCheck {
                             .toList();
             check(table, own, candidates);
         }
-        questions.requireAnswered();
     }
 
     private Optional<KnownTable> tableOf(InputFile file, Optional<Dataset.Table> byName) {
@@ -178,7 +191,7 @@ final class StructureCheck {
 
     private Stream<Pair> pairs(InputFile file) {
         try {
-            Set<String> header = file.columns();
+            Set<String> header = evidence.header(file, _ -> true);
             return known.values().stream().flatMap(table -> table.pairs(file.name(), header));
         } catch (HedgerowException _) {
             // The conversion reports why the file cannot be read.
@@ -187,8 +200,7 @@ final class StructureCheck {
     }
 
     private boolean isRenamedTo(KnownTable table, String file) {
-        return questions
-                .forFile(table.mapping.files())
+        return answers.forFile(table.mapping.files())
                 .filter(each -> ("," + each.name() + ",").contains("," + file + ","))
                 .isPresent();
     }
@@ -216,8 +228,7 @@ final class StructureCheck {
                     each -> each.column().isEmpty() && !each.isRename() ? each.with(false) : each);
         }
         Optional<Kind> given =
-                questions
-                        .forFile(earlier)
+                answers.forFile(earlier)
                         .map(StoredAnswer::kind)
                         .filter(kind -> kind != Kind.RENAMED);
         boolean isMissing = syncs && own.isEmpty() && !earlier.isEmpty();
@@ -233,10 +244,11 @@ final class StructureCheck {
                     isMissing
                             ? "The sync lacks %s, the file of %s. What has become of it?"
                             : "New files have rows of %s, the file of %s. Was it renamed or split?";
-            questions.ask(
-                    file,
-                    text.formatted(file, table.mapping.label()),
-                    offers(file, isMissing, likely, candidates.keySet()));
+            open.add(
+                    new ImportQuestion(
+                            file,
+                            text.formatted(file, table.mapping.label()),
+                            offers(file, isMissing, likely, candidates.keySet())));
         }
     }
 
@@ -260,75 +272,267 @@ final class StructureCheck {
                 answer(file, "dropped", "Dropped: delete its imported rows, and keep edited ones"));
         candidates.stream()
                 .filter(name -> !likely.containsKey(name))
-                .limit(ColumnCheck.RENAMES_MAX)
+                .limit(RENAMES_MAX)
                 .forEach(name -> offered.add(renamed(file, name, "Renamed to " + name, 0)));
         return offered;
     }
 
-    /**
-     * A sync deletes the rows of a table's files that it lacks. A named dataset expects new names.
-     */
-    void confirmReplacement(Dataset.Table old, List<String> names) {
-        var absent = new ArrayList<>(old.files());
-        absent.removeAll(ValueMap.setOf(names));
-        boolean hasNewName =
-                !ValueMap.setOf(old.files()).containsAll(names) || TableOptions.of(old).isEmpty();
-        boolean isConfirmed =
-                questions.forFile(absent).filter(each -> each.kind() == Kind.DROPPED).isPresent();
-        if (!syncs || absent.isEmpty() || (namesDataset && hasNewName) || isConfirmed) {
-            return;
+    /** Compares the header of one file with the columns of its table, and updates its answers. */
+    private final class Columns {
+
+        private final InputFile file;
+        private final KnownTable table;
+
+        private final Set<String> header;
+
+        /** By column, its name in the header. */
+        private final Map<String, String> nameOf;
+
+        private final List<String> dropped = new ArrayList<>();
+
+        /** The names that belong to no column. */
+        private List<String> added = List.of();
+
+        /** By column and added name, the share of equal values. */
+        private Map<String, Map<String, Double>> shares = Map.of();
+
+        Columns(InputFile file, KnownTable table) {
+            this.file = file;
+            this.table = table;
+            header =
+                    new LinkedHashSet<>(
+                            evidence.header(
+                                    file, names -> table.isCoveredBy(names, file.leftOut())));
+            header.addAll(Parts.isPart(file.name()) ? table.namesOfParts : Set.of());
+            nameOf = table.namesIn(header);
         }
-        String file = absent.getFirst();
-        String more = absent.size() > 1 ? " and %d more".formatted(absent.size() - 1) : "";
-        String text = ": these are all current files of the table";
-        questions.ask(
-                file,
-                "The sync lacks %s%s, and would delete the rows that were imported from there. Add the missing files, or confirm this."
-                        .formatted(file, more),
-                List.of(
-                        hasNewName
-                                ? ImportQuestions.dataset(dataset.name(), "Replaced" + text)
-                                : answer(file, "dropped", "Dropped" + text)));
-    }
 
-    /** A file of a known table with its stored options, and the columns of the mapping. */
-    InputFile remembered(
-            InputFile file, boolean statesNulls, BiPredicate<Path, String> isIncluded) {
-        KnownTable table = tableOfFile.get(file.path());
-        if (table == null) {
-            return file;
+        private boolean isLeftOut(String column) {
+            return file.leftOut().contains(column) || table.options.leftOut().contains(column);
         }
-        InputFile read = table.options.withDialect(file);
-        var check = new ColumnCheck(read, table, questions, comparison.orElseThrow());
-        return table.withOptions(check.run(syncs).on(read), statesNulls, isIncluded);
-    }
 
-    /** What the tables of the files do about missing nodes. */
-    Optional<Import.MissingNode> missingNodes() {
-        return tableOfFile.values().stream()
-                .flatMap(table -> table.options.missing().stream())
-                .findFirst();
-    }
-
-    /**
-     * The schema in which the properties of missing columns are optional, as new rows lack them.
-     * Only a given answer does that: a stored one must not undo a later declaration.
-     */
-    Schema relaxed(Schema schema) {
-        var missing = new HashMap<String, Set<String>>();
-        known.forEach((name, table) -> missing.put(name, table.properties(table.answered)));
-        if (missing.values().stream().allMatch(Set::isEmpty)) {
-            return schema;
+        /** Whether a file must have the column, because it belongs to the key or an endpoint. */
+        private boolean isIdentifying(String column) {
+            List<String> chosen = file.choice().key();
+            return table.isEnd(column)
+                    || (table.isKey(column) && (chosen.isEmpty() || chosen.contains(column)));
         }
-        return SchemaEdit.optional(
-                schema,
-                (type, each) ->
-                        each.isRequired()
-                                && missing.getOrDefault(Dataset.nameOf(type), Set.of())
-                                        .contains(each.name()));
-    }
 
-    boolean isDropped(String table) {
-        return known.containsKey(table) && known.get(table).isDropped;
+        /** Applies the answers, and asks about the other missing columns. */
+        ColumnAliases run() {
+            if (header.isEmpty()) {
+                return ColumnAliases.UNCHANGED;
+            }
+            table.columns.forEach(this::findNewName);
+            header.forEach(this::separate);
+            table.present.addAll(nameOf.keySet());
+            table.answers.replaceAll(each ->
+                    nameOf.containsKey(each.column())
+                            ? each.with(each.name().equals(nameOf.get(each.column())))
+                            : each);
+            added =
+                    header.stream()
+                            .filter(name -> !nameOf.containsValue(name) && !isLeftOut(name))
+                            .filter(name -> !table.mapping.properties().containsKey(name))
+                            .filter(name -> !table.mapping.references().containsKey(name))
+                            .toList();
+            Set<String> supplied = table.properties(nameOf.keySet());
+            var missing = new ArrayList<String>();
+            var former = new ArrayList<String>();
+            for (String column : table.columns) {
+                if (nameOf.containsKey(column)
+                        || supplied.contains(table.mapping.properties().get(column))) {
+                    continue;
+                }
+                if (applyAbsence(column)) {
+                    if (!added.isEmpty()
+                            && !table.answered.contains(column)
+                            && !isLeftOut(column)) {
+                        former.add(column);
+                    }
+                } else if (!added.isEmpty()
+                        || (syncs && !isLeftOut(column) && !isIdentifying(column))) {
+                    missing.add(column);
+                }
+            }
+            // A new name that a missing column claims is no return of a former one.
+            if (table.comparedHeaders.add(header) && !askAboutMissing(missing)) {
+                askAboutFormer(former);
+            }
+            table.dropped.addAll(dropped);
+            var renamed = new HashMap<String, String>();
+            nameOf.forEach((column, name) -> renamed.put(name, column));
+            renamed.entrySet().removeIf(each -> each.getKey().equals(each.getValue()));
+            return new ColumnAliases(renamed, dropped);
+        }
+
+        /** An old name that is back beside the new one becomes another column, such as people_2. */
+        private void separate(String name) {
+            if (nameOf.containsKey(name) && !nameOf.containsValue(name) && !isLeftOut(name)) {
+                int number = 2;
+                while (table.columns.contains(name + "_" + number)
+                        || header.contains(name + "_" + number)) {
+                    number++;
+                }
+                rename(name + "_" + number, name);
+            }
+        }
+
+        private void findNewName(String column) {
+            given(column)
+                    .map(StoredAnswer::name)
+                    .filter(name -> !name.isEmpty() && header.contains(name))
+                    .or(() -> nameOf.containsKey(column) ? Optional.empty() : impliedName(column))
+                    .filter(name -> !name.equals(nameOf.get(column)))
+                    .ifPresent(name -> rename(column, name));
+        }
+
+        /**
+         * A missing column is also renamed by an option for its property, or by another spelling.
+         */
+        private Optional<String> impliedName(String column) {
+            String property = table.property(column).map(Property::name).orElse(column);
+            return Optional.ofNullable(file.targets().get(property))
+                    .or(() ->
+                            header.stream()
+                                    .filter(name -> letters(name).equals(letters(property)))
+                                    .filter(name -> !file.targets().containsValue(name))
+                                    .findFirst())
+                    .filter(name -> header.contains(name) && !nameOf.containsValue(name));
+        }
+
+        private static String letters(String name) {
+            return name.replaceAll("[\\s_\\p{Cf}-]", "").toLowerCase(Locale.ROOT);
+        }
+
+        private Optional<StoredAnswer> given(String column) {
+            return answers.forColumn(file.name(), column, table.namesOf(column));
+        }
+
+        private void rename(String column, String name) {
+            nameOf.values().remove(name);
+            nameOf.put(column, name);
+            table.answers.removeIf(each -> !each.column().isEmpty() && each.name().equals(name));
+            if (!name.equals(column)) {
+                table.answers.add(new StoredAnswer(Kind.RENAMED, column, name, true));
+            }
+        }
+
+        /** Returns whether a missing column is dropped or kept. */
+        private boolean applyAbsence(String column) {
+            boolean isGone =
+                    table.was(Kind.GONE, column)
+                            || (table.was(Kind.DROPPED, column) && !added.isEmpty());
+            Optional<Kind> given =
+                    given(column)
+                            .map(StoredAnswer::kind)
+                            .filter(kind -> kind != Kind.RENAMED && !isIdentifying(column))
+                            .filter(kind -> kind == Kind.KEPT || !table.isReferenced(column))
+                            .map(kind -> kind == Kind.DROPPED && isGone ? Kind.GONE : kind);
+            given.ifPresent(_ -> table.answered.add(column));
+            // An answer from before its return must neither clear the values in a partial update,
+            // nor
+            // hide a rename.
+            Optional<Kind> answer = table.absence(column, given, syncs && added.isEmpty());
+            answer.filter(kind -> kind != Kind.KEPT).ifPresent(_ -> dropped.add(column));
+            return answer.isPresent();
+        }
+
+        /** Returns whether it has asked. */
+        private boolean askAboutMissing(List<String> missing) {
+            // The values of the other columns are compared by key, so the key comes first.
+            boolean lacksKey = missing.stream().anyMatch(this::isIdentifying);
+            long values = nameOf.keySet().stream().filter(column -> !isIdentifying(column)).count();
+            // A file that lacks most columns is a partial update, unless the values show a rename.
+            boolean isPartial = !syncs && !lacksKey && missing.size() > added.size() + values;
+            List<String> asked =
+                    missing.stream().filter(column -> !lacksKey || isIdentifying(column)).toList();
+            compare(asked, lacksKey ? Map.of() : nameOf);
+            asked =
+                    asked.stream()
+                            .filter(column ->
+                                    !isPartial || bestShare(column) >= ValueComparison.LIKELY)
+                            .toList();
+            asked.forEach(this::ask);
+            return !asked.isEmpty();
+        }
+
+        /**
+         * Asks whether a kept or dropped column has returned under a new name. Only edits are left
+         * of a dropped column's values, so a single equal one or a similar name suffices. Until the
+         * user has confirmed the drop, so does any edit.
+         */
+        private void askAboutFormer(List<String> former) {
+            compare(former, nameOf);
+            boolean isUnconfirmed =
+                    former.stream().anyMatch(column -> table.was(Kind.DROPPED, column));
+            Set<String> edited =
+                    isUnconfirmed ? evidence.usedProperties(table.mapping.name()) : Set.of();
+            for (String column : former) {
+                String last = letters(table.namesOf(column).getFirst());
+                boolean isSimilar =
+                        last.length() > 3
+                                && added.stream().anyMatch(name -> letters(name).contains(last));
+                boolean isCleared =
+                        dropped.contains(column) && !table.references.containsKey(column);
+                if (bestShare(column) >= ValueComparison.LIKELY
+                        || (isCleared && (isSimilar || bestShare(column) > 0))
+                        || (table.was(Kind.DROPPED, column)
+                                && edited.contains(table.propertyName(column)))) {
+                    ask(column);
+                }
+            }
+        }
+
+        private void compare(List<String> columns, Map<String, String> keyNames) {
+            Stream<Pair> pairs =
+                    columns.stream()
+                            .flatMap(column -> {
+                                Source source = table.source(column, keyNames);
+                                return added.stream()
+                                        .map(name -> new Pair(column, name, name, source));
+                            });
+            shares = evidence.shares(List.of(file), _ -> pairs);
+        }
+
+        private double share(String column, String name) {
+            return shares.getOrDefault(column, Map.of()).getOrDefault(name, 0.0);
+        }
+
+        private double bestShare(String column) {
+            return added.stream().mapToDouble(name -> share(column, name)).max().orElse(0);
+        }
+
+        /** The likely renames come first, and the unlikely ones last. */
+        private void ask(String column) {
+            String last = table.namesOf(column).getFirst();
+            String subject = file.name() + "." + last;
+            var offered = new ArrayList<ImportAnswer>();
+            if (!isIdentifying(column)) {
+                if (!table.isReferenced(column)) {
+                    String text =
+                            dropped.contains(column)
+                                    ? "Dropped for good: keep manual edits, and ask again only about a likely match"
+                                    : "Dropped: clear its imported values, and keep manual edits";
+                    offered.add(answer(subject, "dropped", text));
+                }
+                offered.add(answer(subject, "kept", "Kept: leave its values as they are"));
+            }
+            int likely = 0;
+            Comparator<String> bestFirst = Comparator.comparingDouble(name -> -share(column, name));
+            for (String name : added.stream().sorted(bestFirst).limit(RENAMES_MAX).toList()) {
+                double share = share(column, name);
+                offered.add(
+                        share >= ValueComparison.LIKELY ? likely++ : offered.size(),
+                        renamed(subject, name, "Renamed to '%s'".formatted(name), share));
+            }
+            open.add(
+                    new ImportQuestion(
+                            subject,
+                            "%s lacks the %scolumn '%s'. What has become of it?"
+                                    .formatted(
+                                            file.name(), isIdentifying(column) ? "key " : "", last),
+                            offered));
+        }
     }
 }

@@ -14,6 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collector;
 import java.util.stream.Stream;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * only hashes of the sampled values. A hash collision can only raise a question or reorder its
  * answers.
  */
-record ValueComparison(GraphView graph, String dataset) {
+record ValueComparison(GraphView graph, String dataset) implements StructureCheck.Evidence {
     /** From this share of equal values, a rename is likely. */
     static final double LIKELY = 0.5;
 
@@ -50,8 +51,19 @@ record ValueComparison(GraphView graph, String dataset) {
      */
     record Pair(String subject, String candidate, String column, Source source) {}
 
-    /** By subject and candidate, the share of equal values. It scans the baseline once. */
-    Map<String, Map<String, Double>> shares(
+    @Override
+    public InputFile read(InputFile file, TableOptions stored) {
+        return stored.withDialect(file);
+    }
+
+    @Override
+    public Set<String> header(InputFile file, Predicate<Set<String>> suffice) {
+        return file.names(suffice);
+    }
+
+    /** It scans the baseline once. */
+    @Override
+    public Map<String, Map<String, Double>> shares(
             List<InputFile> files, Function<InputFile, Stream<Pair>> pairsOf) {
         var sampled = new HashMap<Pair, List<Long>>();
         for (InputFile file : files) {
@@ -92,8 +104,8 @@ record ValueComparison(GraphView graph, String dataset) {
                 .toList();
     }
 
-    /** The properties for which any row of a table has a value or a decision. */
-    Set<String> usedProperties(String table) {
+    @Override
+    public Set<String> usedProperties(String table) {
         var used = new HashSet<String>();
         graph.eachTableRow(dataset, Set.of(table), (_, row) -> used.addAll(row.keySet()));
         return used;
