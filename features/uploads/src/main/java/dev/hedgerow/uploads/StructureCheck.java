@@ -23,7 +23,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -132,25 +131,26 @@ final class StructureCheck {
         if (!known.isEmpty()) {
             checkFiles(files);
         }
+        return open.isEmpty() ? checkColumns(files) : new Questions(open);
+    }
+
+    private Outcome checkColumns(List<InputFile> files) {
         var mapped = new LinkedHashMap<Path, KnownFile>();
-        for (InputFile file : open.isEmpty() ? files : List.<InputFile>of()) {
+        for (InputFile file : files) {
             KnownTable table = tableOfFile.get(file.path());
             if (table != null) {
                 InputFile read = evidence.read(file, table.options);
                 mapped.put(file.path(), new KnownFile(table, read));
-                if (Parts.isPart(file.name())
-                        && !table.isCoveredBy(table.namesOfParts, file.leftOut())) {
-                    table.namesOfParts.addAll(
-                            evidence.header(
-                                    read, names -> table.isCoveredBy(names, file.leftOut())));
-                }
+                table.namesOfParts.addAll(
+                        Parts.isPart(file.name()) ? header(read, table) : Set.of());
             }
         }
-        mapped.replaceAll((_, each) ->
-                new KnownFile(
-                        each.table(),
-                        new Columns(each.file(), each.table()).run().on(each.file())));
+        mapped.replaceAll((_, each) -> new Columns(each.file(), each.table()).mapped());
         return open.isEmpty() ? new Mapping(known, mapped) : new Questions(open);
+    }
+
+    private Set<String> header(InputFile file, KnownTable table) {
+        return evidence.header(file, names -> table.isCoveredBy(names, file.leftOut()));
     }
 
     /** Asks about the tables that lack a file. */
@@ -279,10 +279,8 @@ final class StructureCheck {
 
     /** Compares the header of one file with the columns of its table, and updates its answers. */
     private final class Columns {
-
         private final InputFile file;
         private final KnownTable table;
-
         private final Set<String> header;
 
         /** By column, its name in the header. */
@@ -299,11 +297,7 @@ final class StructureCheck {
         Columns(InputFile file, KnownTable table) {
             this.file = file;
             this.table = table;
-            header =
-                    new LinkedHashSet<>(
-                            evidence.header(
-                                    file, names -> table.isCoveredBy(names, file.leftOut())));
-            header.addAll(Parts.isPart(file.name()) ? table.namesOfParts : Set.of());
+            header = Parts.isPart(file.name()) ? table.namesOfParts : header(file, table);
             nameOf = table.namesIn(header);
         }
 
@@ -319,9 +313,9 @@ final class StructureCheck {
         }
 
         /** Applies the answers, and asks about the other missing columns. */
-        ColumnAliases run() {
+        KnownFile mapped() {
             if (header.isEmpty()) {
-                return ColumnAliases.UNCHANGED;
+                return new KnownFile(table, file);
             }
             table.columns.forEach(this::findNewName);
             header.forEach(this::separate);
@@ -363,7 +357,7 @@ final class StructureCheck {
             var renamed = new HashMap<String, String>();
             nameOf.forEach((column, name) -> renamed.put(name, column));
             renamed.entrySet().removeIf(each -> each.getKey().equals(each.getValue()));
-            return new ColumnAliases(renamed, dropped);
+            return new KnownFile(table, new ColumnAliases(renamed, dropped).on(file));
         }
 
         /** An old name that is back beside the new one becomes another column, such as people_2. */

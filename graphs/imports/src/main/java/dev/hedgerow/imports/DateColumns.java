@@ -1,9 +1,5 @@
 package dev.hedgerow.imports;
 
-import dev.hedgerow.files.JsonObjects;
-import dev.hedgerow.files.RawVector;
-import dev.hedgerow.files.Row;
-import dev.hedgerow.files.RowBatch;
 import dev.hedgerow.files.RowSource;
 import dev.hedgerow.files.SourceLocation;
 import dev.hedgerow.imports.column.ColumnProfile;
@@ -20,7 +16,6 @@ import java.time.format.ResolverStyle;
 import java.time.temporal.ChronoField;
 import java.time.temporal.TemporalAccessor;
 import java.time.temporal.TemporalQueries;
-import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -32,12 +27,14 @@ import org.jspecify.annotations.Nullable;
 final class DateColumns {
     private record Format(String pattern, DateTimeFormatter parser, boolean hasTime) {}
 
+    private final String path;
     private final Map<String, Format> formats = new TreeMap<>();
 
     /**
      * @throws HedgerowException INVALID_REQUEST for an invalid pattern, or an unknown column
      */
     DateColumns(InputFile file) {
+        path = file.path().toString();
         file.dialect()
                 .dateFormats()
                 .forEach((column, pattern) -> {
@@ -82,39 +79,13 @@ final class DateColumns {
      * @throws HedgerowException ROWS_INVALID for a value that does not have its pattern
      */
     RowSource.Part apply(RowSource.Part part) {
-        if (!formats.isEmpty() && part instanceof RowBatch batch) {
-            var values = new LinkedHashMap<>(batch.values());
-            formats.keySet()
-                    .forEach(column ->
-                            values.computeIfPresent(
-                                    column, (_, cells) -> converted(column, cells, batch)));
-            return batch.with(values);
-        }
-        if (!formats.isEmpty() && part instanceof Row.NodeRow row) {
-            var values = new LinkedHashMap<String, @Nullable Object>(row.values());
-            values.replaceAll((column, cell) -> converted(column, cell, row.place()));
-            return JsonObjects.node(row.place(), values);
-        }
-        return part;
+        return formats.isEmpty()
+                ? part
+                : InputFile.rewritten(part, formats::containsKey, this::converted);
     }
 
-    private RawVector converted(String column, RawVector cells, RowBatch batch) {
-        var converted = new RawVector(cells.name());
-        for (int row = 0; row < cells.size(); row++) {
-            converted.add(
-                    converted(
-                            column,
-                            cells.raw(row),
-                            new SourceLocation(batch.file(), batch.lines()[row])));
-        }
-        return converted;
-    }
-
-    private @Nullable Object converted(String column, @Nullable Object cell, SourceLocation place) {
-        Format format = formats.get(column);
-        if (format == null || cell == null) {
-            return cell;
-        }
+    private @Nullable Object converted(String column, Object cell, long line) {
+        Format format = Objects.requireNonNull(formats.get(column));
         try {
             return ColumnProfile.isNullWord(cell) ? null : iso(format, cell.toString().strip());
         } catch (DateTimeException e) {
@@ -122,7 +93,11 @@ final class DateColumns {
                     e,
                     Failure.ROWS_INVALID,
                     "%s: %s must be a date of the format '%s', got '%.100s': correct the value or the format. M is the month, m the minute, and h needs a for AM or PM"
-                            .formatted(place, column, format.pattern(), cell));
+                            .formatted(
+                                    new SourceLocation(path, line),
+                                    column,
+                                    format.pattern(),
+                                    cell));
         }
     }
 

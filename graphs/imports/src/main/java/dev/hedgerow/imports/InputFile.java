@@ -30,6 +30,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -596,31 +597,49 @@ public record InputFile(
 
     /** The reader of CSV replaces the null words itself, because it knows what is quoted. */
     private RowSource.Part withNulls(RowSource.Part part) {
-        if (part instanceof RowBatch batch) {
-            var values = new LinkedHashMap<>(batch.values());
-            values.replaceAll((_, cells) -> withNulls(cells));
-            return batch.with(values);
-        }
-        return part instanceof Row.NodeRow row ? withNulls(row) : part;
+        return rewritten(
+                part,
+                _ -> true,
+                (_, cell, _) -> cell instanceof String && nulls.contains(cell) ? null : cell);
     }
 
-    private RawVector withNulls(RawVector cells) {
-        var replaced = new RawVector(cells.name());
+    interface Rewrite {
+        @Nullable Object of(String column, Object cell, long line);
+    }
+
+    /** The rows with other values in place of those that some columns have. */
+    static RowSource.Part rewritten(
+            RowSource.Part part, Predicate<String> columns, Rewrite rewrite) {
+        if (part instanceof Row.NodeRow row) {
+            var values = new LinkedHashMap<String, @Nullable Object>(row.values());
+            values.replaceAll((column, cell) ->
+                    cell != null && columns.test(column)
+                            ? rewrite.of(column, cell, row.place().line())
+                            : cell);
+            return JsonObjects.node(row.place(), values);
+        }
+        if (!(part instanceof RowBatch batch)) {
+            return part;
+        }
+        var values = new LinkedHashMap<>(batch.values());
+        values.replaceAll((column, cells) ->
+                columns.test(column) ? rewritten(column, cells, batch.lines(), rewrite) : cells);
+        return batch.with(values);
+    }
+
+    private static RawVector rewritten(
+            String column, RawVector cells, long[] lines, Rewrite rewrite) {
+        var rewritten = new RawVector(cells.name());
         for (int row = 0; row < cells.size(); row++) {
-            if (cells.raw(row) instanceof String text && nulls.contains(text)) {
-                replaced.addNull();
+            Object cell = cells.raw(row);
+            Object value = cell == null ? null : rewrite.of(column, cell, lines[row]);
+            if (Objects.equals(value, cell)) {
+                rewritten.add(cells, row);
             } else {
-                replaced.add(cells, row);
+                rewritten.add(value);
             }
         }
-        return replaced;
-    }
-
-    private Row.NodeRow withNulls(Row.NodeRow row) {
-        var values = new LinkedHashMap<String, @Nullable Object>(row.values());
-        values.replaceAll(
-                (_, cell) -> cell instanceof String text && nulls.contains(text) ? null : cell);
-        return JsonObjects.node(row.place(), values);
+        return rewritten;
     }
 
     /** About the length of a value as text. */

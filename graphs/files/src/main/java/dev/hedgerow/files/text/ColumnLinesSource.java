@@ -18,7 +18,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads the batches of {@link JsonLines#ofColumns}. A place has the number of a row, not of a line.
  */
-public final class ColumnLinesSource extends BatchSource {
+public final class ColumnLinesSource extends BatchSource implements StreamSource {
     private static final Set<String> NODE_FIELDS = Set.of("type", "rows", "columns");
     private static final Set<String> EDGE_FIELDS = Set.of("edge", "rows", "columns", "from", "to");
 
@@ -156,27 +155,12 @@ public final class ColumnLinesSource extends BatchSource {
     }
 
     @Override
-    public String name() {
-        return input.name();
-    }
-
-    @Override
-    public long bytesRead() {
-        return input.bytesRead();
-    }
-
-    @Override
-    public OptionalLong bytesTotal() {
-        return input.bytesTotal();
+    public Input input() {
+        return input;
     }
 
     @Override
     public boolean isBroken() {
         return isBroken;
-    }
-
-    @Override
-    public void close() {
-        input.close();
     }
 }

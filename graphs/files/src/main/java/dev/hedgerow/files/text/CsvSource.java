@@ -20,7 +20,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -28,7 +27,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads rows from a CSV file; see {@link Csv} for the format. */
-public final class CsvSource extends BatchSource {
+public final class CsvSource extends BatchSource implements StreamSource {
     /** The number of characters of the header that are searched for the separator. */
     private static final int HEADER_MAX = 1 << 16;
 
@@ -165,8 +164,8 @@ public final class CsvSource extends BatchSource {
     }
 
     @Override
-    public String name() {
-        return input.name();
+    public Input input() {
+        return input;
     }
 
     @Override
@@ -285,22 +284,8 @@ public final class CsvSource extends BatchSource {
     }
 
     @Override
-    public long bytesRead() {
-        return input.bytesRead();
-    }
-
-    @Override
-    public OptionalLong bytesTotal() {
-        return input.bytesTotal();
-    }
-
-    @Override
     public void close() {
         ended = true;
-        try {
-            reader.close();
-        } catch (IOException e) {
-            throw Input.failed(name(), e);
-        }
+        input.close();
     }
 }

@@ -2,17 +2,15 @@ package dev.hedgerow.files.text;
 
 import dev.hedgerow.files.Csv;
 import dev.hedgerow.files.Row;
-import dev.hedgerow.files.RowSource;
 import dev.hedgerow.files.SourceLocation;
 import dev.hedgerow.kernel.Violation;
 import java.util.Optional;
-import java.util.OptionalLong;
 
 /**
  * The rows of one streamed document. Its first error ends it, because a parser cannot find the next
  * row.
  */
-abstract class DocumentSource implements RowSource {
+abstract class DocumentSource implements StreamSource {
     final Input input;
     private boolean isBroken;
 
@@ -44,22 +42,7 @@ abstract class DocumentSource implements RowSource {
     }
 
     @Override
-    public String name() {
-        return input.name();
-    }
-
-    @Override
-    public long bytesRead() {
-        return input.bytesRead();
-    }
-
-    @Override
-    public OptionalLong bytesTotal() {
-        return input.bytesTotal();
-    }
-
-    @Override
-    public void close() {
-        input.close();
+    public Input input() {
+        return input;
     }
 }

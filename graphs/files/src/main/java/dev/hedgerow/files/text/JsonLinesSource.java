@@ -4,7 +4,6 @@ import dev.hedgerow.files.JsonLines;
 import dev.hedgerow.files.JsonRows;
 import dev.hedgerow.files.MigrationLine;
 import dev.hedgerow.files.Row;
-import dev.hedgerow.files.RowSource;
 import dev.hedgerow.files.SourceLocation;
 import dev.hedgerow.kernel.AppliedMigration;
 import dev.hedgerow.kernel.Violation;
@@ -12,12 +11,11 @@ import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Reads rows from a file of JSON Lines; see {@link JsonLines} for the format. */
-public final class JsonLinesSource implements RowSource {
+public final class JsonLinesSource implements StreamSource {
 
     private final Input input;
     private final BiFunction<SourceLocation, String, Row> parser;
@@ -44,8 +42,8 @@ public final class JsonLinesSource implements RowSource {
     }
 
     @Override
-    public String name() {
-        return input.name();
+    public Input input() {
+        return input;
     }
 
     @Override
@@ -102,20 +100,5 @@ public final class JsonLinesSource implements RowSource {
                             "save the file as UTF-8");
             return Optional.of(new Row.BadRow(sourceLocation, violation, true));
         }
-    }
-
-    @Override
-    public long bytesRead() {
-        return input.bytesRead();
-    }
-
-    @Override
-    public OptionalLong bytesTotal() {
-        return input.bytesTotal();
-    }
-
-    @Override
-    public void close() {
-        input.close();
     }
 }

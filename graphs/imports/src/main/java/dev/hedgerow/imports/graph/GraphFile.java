@@ -172,17 +172,12 @@ public final class GraphFile {
                     }
                     text.append((char) next);
                 } else {
-                    String whole =
-                            text.substring(
-                                    0,
-                                    text.length()
-                                            - (!text.isEmpty()
-                                                            && text.charAt(text.length() - 1)
-                                                                    == '\r'
-                                                    ? 1
-                                                    : 0));
+                    String whole = text.toString();
                     if (!whole.isBlank()) {
-                        consumer.accept(whole);
+                        consumer.accept(
+                                whole.endsWith("\r")
+                                        ? whole.substring(0, whole.length() - 1)
+                                        : whole);
                     }
                     text.setLength(0);
                 }
