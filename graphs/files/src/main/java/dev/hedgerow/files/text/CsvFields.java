@@ -3,34 +3,45 @@ package dev.hedgerow.files.text;
 import de.siegmar.fastcsv.reader.CsvParseException;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.SourceLocation;
+import dev.hedgerow.files.TextDecoder;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import java.io.IOException;
 import java.io.InputStream;
+import java.io.Reader;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The fields of each record of a CSV file; see {@link Csv#fields}. */
 public final class CsvFields implements Iterator<List<@Nullable String>> {
     private final CsvRecords records = new CsvRecords();
-    private final Iterator<CsvRecords> iterator;
+    private final InputStream bytes;
+    private final char separator;
+
+    /** Null until the first read, which can fail. */
+    private @Nullable Iterator<CsvRecords> iterator;
 
     public CsvFields(InputStream bytes, char separator) {
-        this.iterator =
-                CsvSource.reader(
-                                CsvSource.decoded(bytes, "CSV", Optional.empty()),
-                                separator,
-                                records)
-                        .iterator();
+        this.bytes = bytes;
+        this.separator = separator;
     }
 
     @Override
     public boolean hasNext() {
         try {
+            if (iterator == null) {
+                Reader text = TextDecoder.reader(bytes, "CSV", Optional.empty());
+                iterator = CsvSource.reader(text, separator, records).iterator();
+            }
             return iterator.hasNext();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         } catch (CsvParseException e) {
             if (e.getCause() instanceof HedgerowException ofStream) {
                 throw ofStream;
@@ -44,7 +55,7 @@ public final class CsvFields implements Iterator<List<@Nullable String>> {
         if (!hasNext()) {
             throw new NoSuchElementException();
         }
-        CsvRecords record = iterator.next();
+        CsvRecords record = Objects.requireNonNull(iterator).next();
         if (record.broken() >= 0) {
             throw invalid(CsvErrors.notUtf8(location(), String.valueOf(record.broken() + 1)));
         }

@@ -12,10 +12,9 @@ import dev.hedgerow.files.TextDecoder;
 import dev.hedgerow.kernel.Violation;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStream;
+import java.io.Reader;
 import java.io.UncheckedIOException;
 import java.nio.CharBuffer;
-import java.nio.charset.Charset;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
@@ -58,8 +57,17 @@ public final class CsvSource extends BatchSource implements StreamSource {
         this.options = options;
         this.mapping = mapping;
         this.input = input;
-        BufferedReader text = decoded(input, input.name(), options.encoding());
-        String head = head(text);
+        BufferedReader text;
+        String head;
+        try {
+            text =
+                    new BufferedReader(
+                            TextDecoder.reader(input, input.name(), options.encoding()),
+                            HEADER_MAX);
+            head = head(text);
+        } catch (IOException e) {
+            throw Input.failed(input.name(), e);
+        }
         Matcher declared = SEPARATOR_LINE.matcher(head);
         boolean isDeclared = declared.lookingAt();
         above = Math.max(options.skipLines(), isDeclared ? 1 : 0);
@@ -88,18 +96,14 @@ public final class CsvSource extends BatchSource implements StreamSource {
     }
 
     /** The first characters, which are read again. */
-    private String head(BufferedReader text) {
+    private static String head(BufferedReader text) throws IOException {
         var head = CharBuffer.allocate(HEADER_MAX - 1);
-        try {
-            text.mark(HEADER_MAX);
-            int read = 0;
-            while (read >= 0 && head.hasRemaining()) {
-                read = text.read(head);
-            }
-            text.reset();
-        } catch (IOException e) {
-            throw Input.failed(name(), e);
+        text.mark(HEADER_MAX);
+        int read = 0;
+        while (read >= 0 && head.hasRemaining()) {
+            read = text.read(head);
         }
+        text.reset();
         return head.flip().toString();
     }
 
@@ -115,15 +119,7 @@ public final class CsvSource extends BatchSource implements StreamSource {
                 && fields.stream().skip(1).allMatch(field -> field.startsWith(" "));
     }
 
-    static BufferedReader decoded(InputStream bytes, String name, Optional<Charset> encoding) {
-        try {
-            return new BufferedReader(TextDecoder.reader(bytes, name, encoding), HEADER_MAX);
-        } catch (IOException e) {
-            throw Input.failed(name, e);
-        }
-    }
-
-    static CsvReader<CsvRecords> reader(BufferedReader text, char separator, CsvRecords records) {
+    static CsvReader<CsvRecords> reader(Reader text, char separator, CsvRecords records) {
         return CsvReader.builder()
                 .allowUnclosedQuote(false)
                 .extraFieldStrategy(FieldMismatchStrategy.IGNORE)
