@@ -37,7 +37,7 @@ import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.SchemaStep;
 import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.uploads.ImportFolder.Converted;
-import dev.hedgerow.uploads.StructureCheck.Mapping;
+import dev.hedgerow.uploads.StructureCheck.MappedFiles;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -85,7 +85,7 @@ final class DatasetMapper implements TargetGraph {
     private final Dataset before;
     private final ImportQuestions questions;
     private final List<Import.ImportQuestion> replacements = new ArrayList<>();
-    private Mapping release = new Mapping(Map.of(), Map.of());
+    private MappedFiles release = new MappedFiles(Map.of(), Map.of());
     private final Map<List<Object>, Dataset.Table> after = new LinkedHashMap<>();
     private final Map<String, ImportRequest.Table> rules = new HashMap<>();
 
@@ -238,7 +238,7 @@ final class DatasetMapper implements TargetGraph {
             release =
                     switch (StructureCheck.of(
                             before, schema.get(), files, questions, syncs, evidence)) {
-                        case Mapping mapping -> mapping;
+                        case MappedFiles mapping -> mapping;
                         case StructureCheck.Questions(var open) -> throw questions.unanswered(open);
                     };
         }

@@ -67,7 +67,8 @@ final class StructureCheck {
      * @param tables by name, with the answers of this release
      * @param files those that belong to one of them
      */
-    record Mapping(Map<String, KnownTable> tables, Map<Path, KnownFile> files) implements Outcome {
+    record MappedFiles(Map<String, KnownTable> tables, Map<Path, KnownFile> files)
+            implements Outcome {
         /**
          * The schema in which the properties of missing columns are optional, as new rows lack
          * them. Only a given answer does that: a stored one must not undo a later declaration.
@@ -146,7 +147,7 @@ final class StructureCheck {
             }
         }
         mapped.replaceAll((_, each) -> new Columns(each.file(), each.table()).mapped());
-        return open.isEmpty() ? new Mapping(known, mapped) : new Questions(open);
+        return open.isEmpty() ? new MappedFiles(known, mapped) : new Questions(open);
     }
 
     private Set<String> header(InputFile file, KnownTable table) {

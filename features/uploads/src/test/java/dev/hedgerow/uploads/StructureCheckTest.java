@@ -7,7 +7,7 @@ import dev.hedgerow.api.Import.ImportQuestion;
 import dev.hedgerow.graph.Dataset;
 import dev.hedgerow.imports.InputFile;
 import dev.hedgerow.schema.Schemas;
-import dev.hedgerow.uploads.StructureCheck.Mapping;
+import dev.hedgerow.uploads.StructureCheck.MappedFiles;
 import dev.hedgerow.uploads.StructureCheck.Outcome;
 import dev.hedgerow.uploads.StructureCheck.Questions;
 import dev.hedgerow.uploads.ValueComparison.Pair;
@@ -80,7 +80,7 @@ class StructureCheckTest {
 
     @Test
     void equalHeaderLeavesTheStoredMappingAsItIs() {
-        var mapping = (Mapping) check("towns.csv", Map.of(), "id", "people");
+        var mapping = (MappedFiles) check("towns.csv", Map.of(), "id", "people");
 
         assertThat(mapping.tables().values()).map(KnownTable::updated).containsExactly(TOWNS);
     }
@@ -105,7 +105,7 @@ class StructureCheckTest {
     @Test
     void answerGivesTheMapping() {
         var mapping =
-                (Mapping)
+                (MappedFiles)
                         check(
                                 "towns.csv",
                                 Map.of("towns.csv.people", "renamed:size"),
