@@ -103,7 +103,8 @@ final class ImportQuestions {
 
     private static ImportAnswer dataset(Dataset dataset, String text) {
         String name = dataset.name();
-        return new ImportAnswer(text, ShellWords.of("--dataset", name), Map.of(), Optional.of(name));
+        return new ImportAnswer(
+                text, ShellWords.of("--dataset", name), Map.of(), Optional.of(name));
     }
 
     /**

@@ -138,8 +138,10 @@ public final class BadRows {
                 original.append((char) c);
             }
         }
-        // A tab or space at the end can belong to a field.
-        return original.toString().replaceFirst("^\uFEFF", "").replaceFirst("(?<!\n)\n++\\z", "");
+        // A tab or space at the end can belong to a field. Invalid bytes are surrogates.
+        return original.toString()
+                .replaceAll("\\p{Cs}", "\ufffd")
+                .replaceFirst("(?<!\n)\n++\\z", "");
     }
 
     private static String quoted(String text) {
