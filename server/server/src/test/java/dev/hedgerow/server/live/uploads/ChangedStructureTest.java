@@ -4,6 +4,7 @@ import static dev.hedgerow.server.live.GraphTour.ok;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.harness.SystemTier;
+import dev.hedgerow.kernel.ShellWords;
 import dev.hedgerow.server.live.LiveServer;
 import dev.hedgerow.server.live.LiveServer.Answer;
 import dev.hedgerow.server.live.uploads.ImportedGraph.Kind;
@@ -100,7 +101,10 @@ final class ChangedStructureTest {
                             .filter(each ->
                                     each.get("option")
                                             .asString()
-                                            .endsWith(" " + option.replace("*", "")))
+                                            .endsWith(
+                                                    " "
+                                                            + ShellWords.quoted(
+                                                                    option.replace("*", ""))))
                             .findFirst()
                             .orElseThrow(() -> new AssertionError(option + " in " + stop.body()));
             chosen.get("answers")
