@@ -81,6 +81,7 @@ public final class RowWriter implements AutoCloseable {
         switch (value) {
             case null -> generator.writeNull();
             case String text -> generator.writeString(text);
+            case JsonTree tree -> write(tree.root());
             case Boolean bool -> generator.writeBoolean(bool);
             case Integer number -> generator.writeNumber(number);
             case Long number -> generator.writeNumber(number);

@@ -190,6 +190,7 @@ final class CellValue {
         // An array of PostgreSQL, such as {}, can look like JSON, but the load takes it for an
         // object.
         return isOpaque
+                && !(type == ValueType.Scalar.JSON && column.hasNested())
                 && !Cells.isNullWord(cells, row)
                 && (!(type instanceof ValueType.ListOf)
                         || (cells.textFrom(row) < cells.textTo(row)
@@ -258,6 +259,14 @@ final class CellValue {
                 && column.isDeclaredJson()
                 && cell instanceof String text) {
             return JsonTree.parse(text).orElse(new JsonTree(text)).root();
+        }
+        // Beside lists and objects, a string is a string, although a load would parse it.
+        if (type == ValueType.Scalar.JSON
+                && isOpaque
+                && column.hasNested()
+                && cell instanceof String text
+                && (text.startsWith("[") || text.startsWith("{"))) {
+            return new JsonTree(text);
         }
         if (hasOtherCurrency || staysString(cell)) {
             return cell;

@@ -1,5 +1,6 @@
 package dev.hedgerow.cypher.plan;
 
+import dev.hedgerow.cypher.DurationValue;
 import dev.hedgerow.cypher.ast.Expression;
 import dev.hedgerow.cypher.ast.Expression.BinaryOperation;
 import dev.hedgerow.cypher.ast.Expression.FunctionCall;
@@ -10,9 +11,7 @@ import dev.hedgerow.cypher.ast.ExpressionTree;
 import dev.hedgerow.cypher.execution.Batch;
 import dev.hedgerow.cypher.execution.Evaluator;
 import dev.hedgerow.cypher.execution.Execution;
-import dev.hedgerow.cypher.function.FunctionLibrary;
 import dev.hedgerow.cypher.optimizer.ReferencedVariables;
-import dev.hedgerow.kernel.DurationValue;
 import java.time.temporal.Temporal;
 import org.jspecify.annotations.Nullable;
 
@@ -22,24 +21,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param number of the constant in the plan's layout
  * @param readsGraph whether a change of the graph can change the value
- * @param keepsLarge whether the value is no larger than a parameter or the query's text
  */
-record ConstantEvaluator(int number, Evaluator evaluator, boolean readsGraph, boolean keepsLarge)
-        implements Evaluator {
-    ConstantEvaluator(int number, Evaluator evaluator, boolean readsGraph) {
-        this(number, evaluator, readsGraph, false);
-    }
-
-    /** Whether it only converts a parameter or literals for a property. */
-    static boolean isConversion(Expression expression) {
-        return expression instanceof FunctionCall call
-                && call.name().equals(FunctionLibrary.AS_STORED)
-                && call.arguments().size() == 2
-                && (call.arguments().getFirst() instanceof Parameter
-                        || (call.arguments().getFirst() instanceof Expression.ListLiteral(var items)
-                                && items.stream().allMatch(Literal.class::isInstance)));
-    }
-
+record ConstantEvaluator(int number, Evaluator evaluator, boolean readsGraph) implements Evaluator {
     /** Whether an expression has the same value for all rows, and needs some work. */
     static boolean isConstant(Expression expression) {
         return needsWork(expression)
@@ -66,7 +49,7 @@ record ConstantEvaluator(int number, Evaluator evaluator, boolean readsGraph, bo
         }
         Object value = evaluator.value(execution, batch, row);
         boolean fixed = !readsGraph || execution.graph().writer().isEmpty();
-        if (value != null && fixed && (keepsLarge || isSmall(value))) {
+        if (value != null && fixed && isSmall(value)) {
             execution.keepConstant(number, value);
         }
         return value;

@@ -23,7 +23,8 @@ final class CsvRecords extends CsvCallbackHandler<CsvRecords> {
     static final String TOO_MANY_FIELDS = "too many fields";
 
     private static final Pattern TOTAL =
-            Pattern.compile("(?i)((grand |sub-?)?totals?|sum|summe|gesamt)\\s*:?\\s*");
+            Pattern.compile(
+                    "(?i)((grand |sub-?)?totals?|sum|summe|gesamt(summe|ergebnis)?)\\s*:?\\s*");
 
     /** The first three letters of these, as {@link #initials} packs them. */
     private static final int[] TOTAL_INITIALS =

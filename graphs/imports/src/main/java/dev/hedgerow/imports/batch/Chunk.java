@@ -1,5 +1,6 @@
 package dev.hedgerow.imports.batch;
 
+import dev.hedgerow.files.JsonTree;
 import dev.hedgerow.files.RawVector;
 import dev.hedgerow.files.RealList;
 import java.io.DataOutputStream;
@@ -39,7 +40,8 @@ final class Chunk {
         FLOATS,
         DOUBLES,
         LIST,
-        MAP
+        MAP,
+        JSON
     }
 
     private static final Tag[] TAGS = Tag.values();
@@ -219,6 +221,10 @@ final class Chunk {
                 put(Tag.STRING);
                 putString(text);
             }
+            case JsonTree(String text) -> {
+                put(Tag.JSON);
+                putString(text);
+            }
             case RealList reals -> putReals(reals);
             case List<?> list -> {
                 put(Tag.LIST);
@@ -250,6 +256,7 @@ final class Chunk {
             case BIG_INTEGER -> integer();
             case DECIMAL -> new BigDecimal(integer(), count());
             case STRING -> string();
+            case JSON -> new JsonTree(string());
             case FLOATS -> reals(true);
             case DOUBLES -> reals(false);
             case LIST -> {

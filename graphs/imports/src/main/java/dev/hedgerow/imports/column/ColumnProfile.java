@@ -540,6 +540,11 @@ public final class ColumnProfile {
                 type.equals(ValueFormat.TEXT.type()) || type.equals("Blob") || isDeclaredJson();
     }
 
+    /** Whether its file has lists or objects as values. */
+    public boolean hasNested() {
+        return hasNested;
+    }
+
     /** Whether its strings are JSON texts. */
     public boolean isDeclaredJson() {
         return declaredTypes.equals(Set.of("Json"));

@@ -19,9 +19,11 @@ public final class WordNames {
     private static final Pattern ACCENTS = Pattern.compile("\\p{M}+");
     private static final Pattern PLAIN = Pattern.compile("[a-z][A-Za-z0-9_]{0,55}");
     private static final Pattern FOLDER = Pattern.compile("^.*[/\\\\]");
+
+    /** The corrected rows of {@code a.csv} come as {@code a.corrected.csv}. */
     private static final Pattern ENDING =
             Pattern.compile(
-                    "(?i)(\\.(csv|tsv|txt|dat|jsonl|ndjson|json|parquet|pq|graphml|gz|zst))+$");
+                    "(?i)(\\.(csv|tsv|txt|dat|jsonl|ndjson|json|parquet|pq|graphml|gz|zst|corrected))+$");
 
     /** The date or number of an export, as in {@code customers-2026-12-01}. */
     private static final Pattern NUMBERS =

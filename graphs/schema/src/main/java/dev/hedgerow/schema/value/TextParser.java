@@ -108,7 +108,7 @@ public final class TextParser {
         if (raw instanceof Json json) {
             return new ParseResult.Good(json);
         }
-        Object tree = raw;
+        Object tree = raw instanceof JsonTree(String content) ? content : raw;
         if (raw instanceof String text && (text.startsWith("{") || text.startsWith("["))) {
             var parsed = JsonTree.parse(text);
             if (parsed.isEmpty()) {

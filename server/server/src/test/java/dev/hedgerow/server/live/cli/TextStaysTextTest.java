@@ -140,6 +140,7 @@ final class TextStaysTextTest {
         var _ = ok("import", "sums", corrected, "--yes");
 
         assertThat(rows("sums")).isEqualTo("c,n\n'=2,Cid\n'=a,Ann\n=1+1,Zoë\nb,Bob\n");
+        assertThat(ok("schema", "show", "sums")).doesNotContain("Corrected");
         assertThat(run("import", "sums", file("other.rejected", "a\nb\n"), "--yes"))
                 .contains("must be CSV with commas");
     }
@@ -159,6 +160,7 @@ final class TextStaysTextTest {
                         "--yes");
 
         assertThat(rows("visits")).isEqualTo(before + "b,y\n");
+        assertThat(ok("schema", "show", "visits")).doesNotContain("Corrected");
     }
 
     @Test
