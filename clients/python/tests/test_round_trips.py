@@ -330,3 +330,36 @@ def test_import_of_frames_keeps_the_types_that_the_graph_has(served):
 
     found = db.graph("earlier").query("MATCH (i) RETURN i.price, i.kg ORDER BY i.item_id")
     assert found.rows == [("9.50 €", 7), ("1.50", 7.5)]
+
+
+def test_import_keeps_narrow_wide_and_mixed_values(served):
+    db = served[1]
+    items = pandas.DataFrame(
+        {
+            "item_id": [1, 2],
+            "share": numpy.array([0.1, 0.5], "float32"),
+            "count": numpy.array([2**64 - 1, 1], "uint64"),
+            "prices": [[Decimal("1.50")], []],
+            "note": ["[1]", ["a"]],
+        }
+    )
+
+    db.import_frames("widths", {"items": items})
+
+    found = db.graph("widths").query("MATCH (i:Item {share: 0.1}) RETURN i.count, i.prices, i.note")
+    assert found.rows == [(2**64 - 1, [Decimal("1.50")], "[1]")]
+
+
+def test_long_number_is_a_decimal_only_in_a_graph_with_decimals(served):
+    server, db, _ = served
+    exact = db.create_graph("exact", "node A { n: Decimal(36,18) }")
+    plain = db.create_graph("plain")
+    for graph in exact, plain:
+        create = "UNWIND $list + $n AS n CREATE (:A {n: n})"
+        numbers = "-p", "n=3.141592653589793238", "-p", "list=[123456789012345678.12]"
+        server.command("query", graph.name, create, *numbers)
+
+    both = "MATCH (a) RETURN a.n AS n ORDER BY n"
+    digits = [Decimal("3.141592653589793238"), Decimal("123456789012345678.12")]
+    assert exact.query(both).column("n") == digits
+    assert plain.query(both).column("n") == list(map(float, digits))

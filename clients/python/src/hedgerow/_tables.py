@@ -305,6 +305,11 @@ def write_records(name: str, data: Frame, target: IO[bytes]) -> dict[str, str]:
         target.write(_line(row, f"Row {number} of {name}", _dump_untyped))
     names = dict.fromkeys(column for row in rows for column in row)
     types = {column: _column_type([row.get(column) for row in rows]) for column in names}
+    for column, dtype in zip(
+        getattr(data, "columns", ()), getattr(data, "dtypes", ()), strict=False
+    ):
+        if str(dtype).lower() == "float32" and types.get(str(column)) == "F64":
+            types[str(column)] = "F32"
     return {str(column): type for column, type in types.items() if type}
 
 
@@ -314,12 +319,18 @@ def _column_type(column: list[Any]) -> str:
         return ""
     if all(isinstance(each, Decimal) and each.is_finite() for each in given):
         return f"Decimal(38,{max(0, *(-each.as_tuple().exponent for each in given))})"
+    if all(type(each) is int and each >= 0 for each in given) and 2**63 <= max(given) < 2**64:
+        return "U64"
     if all(isinstance(each, bytes) for each in given):
         return "Blob"
     if all(isinstance(each, float) for each in given):
         # pandas makes floats of integers with gaps, such as the keys of an optional reference.
         return "" if len(given) < len(column) and all(map(float.is_integer, given)) else "F64"
     lists = [plain(each) if hasattr(each, "dtype") else each for each in given]
+    elements = [x for each in lists if isinstance(each, list) for x in each]
+    if elements and all(isinstance(each, Decimal) for each in elements):
+        element = _column_type(elements)
+        return element and f"[{element}]"
     if all(isinstance(each, list) and set(map(type, each)) <= {float} for each in lists):
         is_vector = len(set(map(len, lists))) == 1 and all(
             array("f", each).tolist() == each and len(each) > 2 for each in lists
@@ -335,11 +346,12 @@ def _line(value: Any, what: str, dump: Callable[[Any], str] | None = None) -> by
         is_nan = str(error).startswith("Out of range float")
         row = value if dump else value.get("data", {})
         odd = [n for n, v in row.items() if isinstance(v, float) and not math.isfinite(v)]
+        other = "" if dump else ", or pass the frame of pandas itself"
         number = f"the column {odd[0]} has a number that" if odd else "a number"
         raise InvalidRequestError(
             f"{what} cannot be sent: {f'{number} is NaN or infinite' if is_nan else error}",
             code="invalid_request",
-            fix="replace it with None" if is_nan else "",
+            fix=f"use None for null{other}" if is_nan else "",
         ) from error
 
 

@@ -21,6 +21,9 @@ public final class SameValue {
     /** A decimal with at most so many digits reads back equal from a float. */
     public static final int FLOAT_DIGITS = 15;
 
+    /** So many digits tell all floats apart. */
+    public static final int FLOAT_DIGITS_MAX = 17;
+
     private SameValue() {}
 
     /**

@@ -72,7 +72,10 @@ public interface GraphVocabulary {
         return value;
     }
 
-    default boolean hasDecimals() {
+    /**
+     * Whether a property, or its elements, has a type of the schema language, with any arguments.
+     */
+    default boolean declares(String type) {
         return false;
     }
 

@@ -97,7 +97,9 @@ final class Batches implements PreparedQuery.Transactions {
                                     plan.query()
                                             .runBatches(
                                                     this,
-                                                    call.request().parameters(),
+                                                    QueryParameters.in(
+                                                            plan.version().data(),
+                                                            call.request().parameters()),
                                                     executor.limits(call.with(account)));
                             Update.Result last =
                                     commit(

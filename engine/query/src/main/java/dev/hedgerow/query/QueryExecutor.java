@@ -526,7 +526,7 @@ final class QueryExecutor {
                             () ->
                                     query.execute(
                                             data,
-                                            call.request().parameters(),
+                                            QueryParameters.in(data, call.request().parameters()),
                                             limits,
                                             call.request().dbms(),
                                             new QueryHistory(

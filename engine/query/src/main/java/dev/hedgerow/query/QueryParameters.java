@@ -1,5 +1,6 @@
 package dev.hedgerow.query;
 
+import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.cypher.ValueTypes;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.FloatList;
@@ -8,6 +9,7 @@ import dev.hedgerow.kernel.PackedColumn;
 import dev.hedgerow.kernel.PointValue;
 import dev.hedgerow.kernel.SameValue;
 import dev.hedgerow.kernel.TaggedJson;
+import dev.hedgerow.kernel.VectorValue;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -15,17 +17,23 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts JSON values into the types of queries: integers are Long and fractions Double, unless
- * that would lose digits.
+ * Converts JSON values into the types of queries: all integers are Long, all fractions Double.
  *
  * <p>The typed form has {@link TaggedJson}, and {@code $map} and {@code $rows}.
  */
 public final class QueryParameters {
+    /** Ends the name under which a parameter is once more, with decimals for its long fractions. */
+    private static final String DIGITS = "\0digits";
+
     private final boolean typed;
     private final boolean allowsRows;
+
+    private boolean keepsDigits;
+    private boolean hasRounded;
 
     private QueryParameters(boolean typed, boolean allowsRows) {
         this.typed = typed;
@@ -38,7 +46,31 @@ public final class QueryParameters {
      */
     public static Map<String, @Nullable Object> of(
             Map<String, @Nullable Object> parameters, boolean typed) {
-        return new QueryParameters(typed, true).members(parameters);
+        var values = new LinkedHashMap<String, @Nullable Object>();
+        parameters.forEach((name, json) -> {
+            var reader = new QueryParameters(typed, true);
+            values.put(name, reader.value(json));
+            if (reader.hasRounded) {
+                reader.keepsDigits = true;
+                values.put(name + DIGITS, reader.value(json));
+            }
+        });
+        return values;
+    }
+
+    /**
+     * In a graph that has decimals, a fraction keeps the digits that a float lacks, as a literal
+     * does.
+     */
+    static Map<String, @Nullable Object> in(
+            GraphData graph, Map<String, @Nullable Object> parameters) {
+        if (parameters.keySet().stream().noneMatch(name -> name.endsWith(DIGITS))
+                || !graph.vocabulary().declares("Decimal")) {
+            return parameters;
+        }
+        var exact = new LinkedHashMap<>(parameters);
+        exact.replaceAll((name, value) -> parameters.getOrDefault(name + DIGITS, value));
+        return exact;
     }
 
     /**
@@ -46,7 +78,9 @@ public final class QueryParameters {
      * copy of a {@code $rows} has every name in every row, so its request does not bound its size.
      */
     public static @Nullable Object withoutRows(@Nullable Object json) {
-        return new QueryParameters(true, false).value(json);
+        var reader = new QueryParameters(true, false);
+        reader.keepsDigits = true;
+        return reader.value(json);
     }
 
     private static HedgerowException invalid(String sentence) {
@@ -63,7 +97,7 @@ public final class QueryParameters {
         return switch (json) {
             case Integer number -> number.longValue();
             case BigInteger number -> new BigDecimal(number);
-            case BigDecimal number -> isFloat(number) ? (Object) number.doubleValue() : number;
+            case BigDecimal number -> fraction(number);
             case Float number -> number.doubleValue();
             case FloatList floats -> floats;
             case List<?> list
@@ -83,17 +117,23 @@ public final class QueryParameters {
         };
     }
 
-    /** Programs write a float in its shortest form, or with 17 digits. */
-    private static boolean isFloat(BigDecimal number) {
+    private Object fraction(BigDecimal number) {
         double nearest = number.doubleValue();
-        return number.precision() <= SameValue.FLOAT_DIGITS
-                || !Double.isFinite(nearest)
-                || BigDecimal.valueOf(nearest).compareTo(number) == 0
-                || (number.precision() == 17 && SameValue.isFloat(number));
+        boolean isRounded =
+                number.precision() > SameValue.FLOAT_DIGITS
+                        && Double.isFinite(nearest)
+                        && SameValue.decimal(nearest).compareTo(number) != 0;
+        hasRounded |= isRounded;
+        return isRounded && keepsDigits ? number : (Object) nearest;
     }
 
+    /** Most lists of fractions are embeddings, whose many long floats must stay cheap. */
     private static boolean isFraction(@Nullable Object json) {
-        return json instanceof Double || json instanceof BigDecimal || json instanceof Float;
+        return json instanceof Double
+                || (json instanceof BigDecimal number
+                        && (number.precision() <= SameValue.FLOAT_DIGITS_MAX
+                                || SameValue.isFloat(number)))
+                || json instanceof Float;
     }
 
     private Object tagged(Map<?, ?> tagged) {
@@ -105,6 +145,11 @@ public final class QueryParameters {
         }
         try {
             Object value = TaggedJson.read(tagged);
+            if (value instanceof VectorValue vector
+                    && IntStream.range(0, vector.dimensions())
+                            .anyMatch(i -> !Float.isFinite(vector.get(i)))) {
+                throw new IllegalArgumentException("its numbers must be finite in 32 bits");
+            }
             return value instanceof PointValue(int srid, List<Double> coordinates)
                     ? ValueTypes.point(srid, coordinates)
                     : value;

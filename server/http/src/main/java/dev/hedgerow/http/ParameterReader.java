@@ -1,6 +1,7 @@
 package dev.hedgerow.http;
 
 import dev.hedgerow.kernel.FloatList;
+import dev.hedgerow.kernel.SameValue;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -60,7 +61,7 @@ final class ParameterReader extends ValueDeserializer<Optional<Object>> {
 
     private static List<?> elements(JsonParser in, DeserializationContext context) {
         var floats = DoubleStream.builder();
-        while (in.nextToken() == JsonToken.VALUE_NUMBER_FLOAT) {
+        while (in.nextToken() == JsonToken.VALUE_NUMBER_FLOAT && !isLong(in)) {
             floats.add(in.getDoubleValue());
         }
         var packed = new FloatList(floats.build().toArray());
@@ -72,5 +73,16 @@ final class ParameterReader extends ValueDeserializer<Optional<Object>> {
             elements.add(value(in, context));
         }
         return elements;
+    }
+
+    /** Whether a number has more digits than any float needs, so that it can be a decimal. */
+    private static boolean isLong(JsonParser in) {
+        char[] text = in.getStringCharacters();
+        int end = in.getStringOffset() + in.getStringLength();
+        int digits = 0;
+        for (int i = in.getStringOffset(); i < end && text[i] <= '9'; i++) {
+            digits += text[i] > '0' || (text[i] == '0' && digits > 0) ? 1 : 0;
+        }
+        return digits > SameValue.FLOAT_DIGITS_MAX;
     }
 }

@@ -3,7 +3,6 @@ package dev.hedgerow.cli.query;
 import dev.hedgerow.cli.session.JsonOutput;
 import dev.hedgerow.cli.session.UsageErrors;
 import dev.hedgerow.kernel.Units;
-import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +32,7 @@ public final class Arguments {
     /** Values without declared types: each is JSON, or else a string. */
     public static Map<String, @Nullable Object> values(@Nullable List<String> pairs) {
         Map<String, @Nullable Object> values = new LinkedHashMap<>();
-        texts(pairs).forEach((name, text) -> values.put(name, exact(json(text))));
+        texts(pairs).forEach((name, text) -> values.put(name, json(text)));
         return values;
     }
 
@@ -50,13 +49,6 @@ public final class Arguments {
     static @Nullable Object typed(String text) {
         Object value = json(text);
         return value instanceof Number || value instanceof Boolean ? text : value;
-    }
-
-    /** The server would take 17 digits for a float as C prints it. */
-    private static @Nullable Object exact(@Nullable Object value) {
-        return value instanceof BigDecimal number && number.precision() == 17
-                ? number.setScale(number.scale() + 1)
-                : value;
     }
 
     private static @Nullable Object json(String text) {

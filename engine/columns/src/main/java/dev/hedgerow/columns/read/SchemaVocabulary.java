@@ -108,8 +108,8 @@ public record SchemaVocabulary(Schema schema) implements GraphVocabulary {
     }
 
     @Override
-    public boolean hasDecimals() {
-        return valueTypes().anyMatch(ValueType.Decimal.class::isInstance);
+    public boolean declares(String type) {
+        return valueTypes().anyMatch(each -> (each + "(").startsWith(type + "("));
     }
 
     @Override

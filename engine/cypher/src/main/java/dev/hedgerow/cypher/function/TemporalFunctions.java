@@ -89,7 +89,7 @@ final class TemporalFunctions {
                 (context, a) -> truncate(type, context, a));
     }
 
-    private static Object create(
+    private static @Nullable Object create(
             String name, TemporalType type, CallContext context, @Nullable Object[] arguments) {
         if (arguments.length == 0) {
             return now(type, context.now(), arguments);
@@ -99,11 +99,22 @@ final class TemporalFunctions {
         }
         return switch (arguments[0]) {
             case String text -> TemporalParser.parse(type, text);
+            // With its zone alone, it would be the present time.
+            case Map<?, ?> fields when isMissing(fields) -> null;
             case Map<?, ?> fields -> TemporalFields.build(type, fields, context.now());
             case Temporal point ->
                     TemporalFields.build(type, Map.of(part(type), point), context.now());
             case null, default -> throw refusal(name, arguments[0]);
         };
+    }
+
+    /** Whether there are fields besides the zone, and all of them are null. */
+    private static boolean isMissing(Map<?, ?> fields) {
+        var values =
+                fields.entrySet().stream()
+                        .filter(each -> !"timezone".equalsIgnoreCase(String.valueOf(each.getKey())))
+                        .toList();
+        return !values.isEmpty() && values.stream().allMatch(each -> each.getValue() == null);
     }
 
     /** The field that takes the part of another value that a type needs. */

@@ -2,11 +2,9 @@ package dev.hedgerow.cypher.plan;
 
 import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.ast.Expression.FunctionCall;
-import dev.hedgerow.cypher.ast.Expression.Literal;
 import dev.hedgerow.cypher.execution.Evaluator;
 import dev.hedgerow.cypher.function.FunctionLibrary;
 import dev.hedgerow.cypher.function.ScalarFunction;
-import dev.hedgerow.cypher.value.Coercion;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -14,14 +12,6 @@ import org.jspecify.annotations.Nullable;
 final class CallCompiler {
 
     Evaluator compile(FunctionCall call, List<Evaluator> arguments) {
-        if (call.name().equals(FunctionLibrary.AS_STORED)
-                && call.arguments().getLast() instanceof Literal(Coercion coercion)) {
-            return (execution, batch, row) -> {
-                Object value = arguments.getFirst().value(execution, batch, row);
-                execution.budget().visit(value);
-                return coercion.apply(value);
-            };
-        }
         if (call.name().equals(FunctionLibrary.AS_STORED)) {
             return (execution, batch, row) -> {
                 Object value = arguments.getFirst().value(execution, batch, row);

@@ -1,6 +1,5 @@
 package dev.hedgerow.cypher.plan;
 
-import dev.hedgerow.cypher.DurationValue;
 import dev.hedgerow.cypher.ast.Expression;
 import dev.hedgerow.cypher.ast.Expression.BinaryOperation;
 import dev.hedgerow.cypher.ast.Expression.FunctionCall;
@@ -12,6 +11,7 @@ import dev.hedgerow.cypher.execution.Batch;
 import dev.hedgerow.cypher.execution.Evaluator;
 import dev.hedgerow.cypher.execution.Execution;
 import dev.hedgerow.cypher.optimizer.ReferencedVariables;
+import dev.hedgerow.kernel.DurationValue;
 import java.time.temporal.Temporal;
 import org.jspecify.annotations.Nullable;
 

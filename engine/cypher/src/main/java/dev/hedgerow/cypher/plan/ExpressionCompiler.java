@@ -39,6 +39,7 @@ import dev.hedgerow.cypher.optimizer.ReferencedVariables;
 import dev.hedgerow.cypher.predicate.EntityProperty;
 import dev.hedgerow.cypher.predicate.OperatorCompiler;
 import dev.hedgerow.cypher.semantic.ExpressionPositions;
+import dev.hedgerow.cypher.value.Coercion;
 import dev.hedgerow.cypher.value.Comparisons;
 import dev.hedgerow.cypher.value.ListValue;
 import dev.hedgerow.cypher.value.Lists;
@@ -120,12 +121,9 @@ final class ExpressionCompiler {
         boolean outermost = !inConstant && ConstantEvaluator.isConstant(expression);
         inConstant |= outermost;
         Evaluator evaluator = evaluator(expression, scope, reads);
-        boolean converts = ConstantEvaluator.isConversion(expression);
-        boolean keep = converts || (inConstant && ConstantEvaluator.needsWork(expression));
+        boolean keep = inConstant && ConstantEvaluator.needsWork(expression);
         inConstant &= !outermost;
-        return keep
-                ? new ConstantEvaluator(context.constant(), evaluator, false, converts)
-                : evaluator;
+        return keep ? new ConstantEvaluator(context.constant(), evaluator, false) : evaluator;
     }
 
     private Evaluator evaluator(Expression expression, Scope scope, BitSet reads) {
@@ -221,6 +219,13 @@ final class ExpressionCompiler {
     private Evaluator call(FunctionCall call, Scope scope, BitSet reads) {
         if (ReferencedVariables.isRandom(call)) {
             context.addRandomCall();
+        }
+        if (call.arguments().size() == 2
+                && call.arguments().getLast() instanceof Literal(Coercion coercion)) {
+            return new CoercionEvaluator(
+                    context.constant(),
+                    compile(call.arguments().getFirst(), scope, reads),
+                    coercion);
         }
         return calls.compile(call, all(call.arguments(), scope, reads));
     }

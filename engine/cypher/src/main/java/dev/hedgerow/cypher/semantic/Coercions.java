@@ -8,6 +8,7 @@ import dev.hedgerow.cypher.ast.Expression.BinaryOperation;
 import dev.hedgerow.cypher.ast.Expression.CaseExpression;
 import dev.hedgerow.cypher.ast.Expression.Comparison;
 import dev.hedgerow.cypher.ast.Expression.FunctionCall;
+import dev.hedgerow.cypher.ast.Expression.ListLiteral;
 import dev.hedgerow.cypher.ast.Expression.Literal;
 import dev.hedgerow.cypher.ast.Expression.MapLiteral;
 import dev.hedgerow.cypher.ast.Position;
@@ -21,6 +22,7 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -46,10 +48,11 @@ public final class Coercions {
     /** By {@link #identity}, the conversion of each of the {@link #operands}. */
     private final IdentityHashMap<Object, List<Optional<Coercion>>> noted = new IdentityHashMap<>();
 
-    /** For what repeats a column in ORDER BY or WHERE, and is not analysed again. */
+    /** The same for the last of equal expressions. */
     private final Map<Expression, List<Optional<Coercion>>> byStructure = new HashMap<>();
 
     private boolean isEmpty = true;
+    private @Nullable Boolean hasTimes;
 
     Coercions(GraphVocabulary vocabulary, TypeGraph schema, Shapes shapes) {
         this.vocabulary = vocabulary;
@@ -87,32 +90,42 @@ public final class Coercions {
 
     /** Notes a chain of comparisons, IN, or CASE with a subject. */
     void compared(Expression node, Variables variables) {
-        List<Expression> operands = schema.isEmpty() ? List.of() : operands(node);
+        List<Shape> operands =
+                (schema.isEmpty() ? List.<Expression>of() : operands(node))
+                        .stream().map(each -> shapes.of(each, variables)).toList();
+        boolean mayBeTimes =
+                !operands.isEmpty()
+                        && operands.stream().allMatch(Coercions::mayBeTime)
+                        && hasTimes();
         var all = new ArrayList<Optional<Coercion>>();
         for (int i = 0; i < operands.size(); i++) {
-            Shape own = shapes.of(operands.get(i), variables);
+            Shape own = operands.get(i);
             // A side that is only in part a property, as with coalesce, is converted too.
+            Stream<Integer> others =
+                    node instanceof CaseExpression ? Stream.of(0, 1) : Stream.of(i - 1, i + 1, i);
             all.add(
-                    (node instanceof CaseExpression ? Stream.of(0) : Stream.of(i - 1, i + 1, i))
-                            .filter(other -> other >= 0 && other < operands.size())
-                            .flatMap(other ->
-                                    toward(stored(operands.get(other), variables), own).stream())
+                    Stream.concat(
+                                    others.filter(other -> other >= 0 && other < operands.size())
+                                            .map(operands::get),
+                                    mayBeTimes ? Stream.of(Shape.declared(TIME)) : Stream.empty())
+                            .flatMap(other -> toward(other, own).stream())
                             .findFirst());
         }
         note(node, all);
     }
 
-    /** A property of what may be any entity counts as a time if a type declares it as one. */
-    private Shape stored(Expression operand, Variables variables) {
-        if (operand instanceof Expression.PropertyAccess(Expression target, String name, _)
-                && shapes.of(target, variables) instanceof Shape.Unknown
-                && Stream.of(true, false)
-                        .flatMap(isNode ->
-                                declared(schema.property(schema.all(isNode), name)).stream())
-                        .anyMatch(type -> type.declared().equals(TIME))) {
-            return Shape.declared(TIME);
+    /** The analysis loses track of a property in maps, CASE and most functions. */
+    private static boolean mayBeTime(Shape shape) {
+        List<Shape.Type> types = types(shape);
+        return types.isEmpty()
+                || types.stream().anyMatch(each -> each.name().equals("ZONED DATETIME"));
+    }
+
+    private boolean hasTimes() {
+        if (hasTimes == null) {
+            hasTimes = vocabulary.declares(TIME);
         }
-        return shapes.of(operand, variables);
+        return hasTimes;
     }
 
     /** Notes the properties of a pattern. */
@@ -138,12 +151,27 @@ public final class Coercions {
     }
 
     private void note(Expression node, List<Optional<Coercion>> all) {
-        if (all.stream().anyMatch(Optional::isPresent)) {
-            isEmpty = false;
-            byStructure.putIfAbsent(node, all);
-        }
-        if (!all.isEmpty()) {
+        isEmpty &= all.stream().allMatch(Optional::isEmpty);
+        if (!isEmpty && !all.isEmpty()) {
             noted.put(identity(node), all);
+            byStructure.put(node, all);
+        }
+    }
+
+    /**
+     * Notes what follows the columns of a projection. A part that repeats a column is not analysed,
+     * and must stay equal to it.
+     */
+    void repeats(Expression expression) {
+        if (!isEmpty) {
+            var _ =
+                    QueryTree.replace(
+                            expression,
+                            (original, copy) -> {
+                                Optional.ofNullable(byStructure.get(original))
+                                        .ifPresent(all -> noted.put(identity(original), all));
+                                return copy;
+                            });
         }
     }
 
@@ -157,7 +185,7 @@ public final class Coercions {
         return node instanceof FunctionCall(String name, _, List<Expression> arguments, _)
                         && name.equals(FunctionLibrary.LONG_FLOAT)
                         && arguments.getFirst() instanceof Literal(BigDecimal number)
-                        && vocabulary.hasDecimals()
+                        && vocabulary.declares("Decimal")
                 ? Optional.of(number)
                 : Optional.empty();
     }
@@ -221,11 +249,8 @@ public final class Coercions {
     private Expression rewritten(Expression original, Expression copy) {
         List<Expression> operands = new ArrayList<>(operands(copy));
         List<Optional<Coercion>> all = noted.get(identity(original));
-        if (all == null && !(original instanceof MapLiteral)) {
-            all = byStructure.get(original);
-        }
         if (all == null || all.size() != operands.size()) {
-            return digits(copy, vocabulary).<Expression>map(Literal::new).orElse(copy);
+            return digits(original, vocabulary).<Expression>map(Literal::new).orElse(copy);
         }
         for (int i = 0; i < operands.size(); i++) {
             operands.set(i, converted(operands.get(i), all.get(i).orElse(null)));
@@ -237,9 +262,14 @@ public final class Coercions {
         if (coercion == null) {
             return value;
         }
+        if (value instanceof ListLiteral(var items) && !coercion.type().startsWith("Vector")) {
+            return new ListLiteral(items.stream().map(each -> converted(each, coercion)).toList());
+        }
         if (value instanceof Literal(Object constant)) {
             Object result = coercion.apply(constant);
-            if (result == null || result instanceof Number || result instanceof String) {
+            if (Objects.equals(result, constant)
+                    || result instanceof Number
+                    || result instanceof String) {
                 return new Literal(result);
             }
         }

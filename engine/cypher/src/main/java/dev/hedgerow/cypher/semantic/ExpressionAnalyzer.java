@@ -55,6 +55,10 @@ final class ExpressionAnalyzer {
         this.schema = schema;
     }
 
+    Coercions coercions() {
+        return schema.coercions();
+    }
+
     Shapes shapes() {
         return schema.shapes();
     }

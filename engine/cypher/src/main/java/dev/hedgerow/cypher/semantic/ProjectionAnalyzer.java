@@ -46,6 +46,10 @@ final class ProjectionAnalyzer {
                                 : List.<String>of());
         projection.items().forEach(each -> names.add(each.name()));
         Variables columns = columns(projection, variables, keys);
+        projection.order().forEach(each -> expressions.coercions().repeats(each.expression()));
+        if (where != null) {
+            expressions.coercions().repeats(where);
+        }
         Variables visible = columns.copy();
         if (!grouped && !projection.distinct()) {
             visible.addMissing(variables);

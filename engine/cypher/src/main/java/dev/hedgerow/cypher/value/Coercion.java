@@ -1,5 +1,6 @@
 package dev.hedgerow.cypher.value;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -11,12 +12,26 @@ import org.jspecify.annotations.Nullable;
  * @param conversion returns what it cannot convert unchanged
  */
 public record Coercion(String type, UnaryOperator<Object> conversion) {
+    @SuppressWarnings("ReferenceEquality")
     public @Nullable Object apply(@Nullable Object value) {
-        Object result = value == null ? null : conversion.apply(value);
-        // A list can have become a vector.
-        return result instanceof List<?> list
-                ? list.stream().<@Nullable Object>map(this::apply).toList()
-                : result;
+        Object result =
+                value == null || (value instanceof List && !type.startsWith("Vector"))
+                        ? value
+                        : conversion.apply(value);
+        if (!(result instanceof List<?> list)) {
+            return result;
+        }
+        // Most lists have nothing to convert, and a packed one would grow by a copy.
+        List<@Nullable Object> copy = null;
+        for (int i = 0; i < list.size(); i++) {
+            Object element = list.get(i);
+            Object converted = apply(element);
+            if (converted != element) {
+                copy = copy == null ? new ArrayList<@Nullable Object>(list) : copy;
+                copy.set(i, converted);
+            }
+        }
+        return copy == null ? list : copy;
     }
 
     /** By its type, because ORDER BY finds its column by the structure of an expression. */
