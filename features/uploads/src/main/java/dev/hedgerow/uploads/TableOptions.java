@@ -83,7 +83,11 @@ record TableOptions(
             chosen.add("key");
         }
         return new TableOptions(
-                dialect.encoding().map(Charset::name),
+                dialect.encoding()
+                        .map(Charset::name)
+                        .or(() ->
+                                earlier.flatMap(TableOptions::encoding)
+                                        .filter(_ -> first.hasByteOrderMark())),
                 dialect.separator(),
                 dialect.header(),
                 dialect.columns(),
@@ -111,7 +115,10 @@ record TableOptions(
         Dialect own = file.dialect();
         var dialect =
                 new Dialect(
-                        own.encoding().or(() -> encoding.map(Dialect::charset)),
+                        own.encoding()
+                                .or(() ->
+                                        encoding.filter(_ -> !file.hasByteOrderMark())
+                                                .map(Dialect::charset)),
                         own.separator().or(() -> separator),
                         own.header().or(() -> header),
                         own.header().isPresent() ? own.columns() : names,

@@ -55,7 +55,12 @@ public final class TextDecoder {
         BOMInputStream content = unmarked(bytes);
         return new String(
                 content.readNBytes(count),
-                Objects.requireNonNullElse(content.getBOMCharsetName(), "ISO-8859-1"));
+                Charset.forName(
+                        Objects.requireNonNullElse(content.getBOMCharsetName(), "ISO-8859-1")));
+    }
+
+    public static boolean hasMark(InputStream bytes) throws IOException {
+        return unmarked(bytes).hasBOM();
     }
 
     /** The bytes after the mark, for a parser of UTF-8. */

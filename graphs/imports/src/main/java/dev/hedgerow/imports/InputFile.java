@@ -1,5 +1,6 @@
 package dev.hedgerow.imports;
 
+import dev.hedgerow.files.Compression;
 import dev.hedgerow.files.Csv;
 import dev.hedgerow.files.CsvLayout;
 import dev.hedgerow.files.JsonObjects;
@@ -11,6 +12,7 @@ import dev.hedgerow.files.RealList;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowBatch;
 import dev.hedgerow.files.RowSource;
+import dev.hedgerow.files.TextDecoder;
 import dev.hedgerow.imports.batch.BatchReader;
 import dev.hedgerow.imports.column.ImportResources;
 import dev.hedgerow.imports.column.ReferenceNames;
@@ -21,6 +23,7 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.kernel.ValueMap;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -688,5 +691,14 @@ public record InputFile(
         return choice.isDeclared()
                 ? new BatchReader(path, name(), Optional.empty())
                 : format().open(path, nulls, dialect, shortRows);
+    }
+
+    /** Whether it names its own encoding, so that the one of earlier files does not apply. */
+    public boolean hasByteOrderMark() {
+        try (var bytes = Compression.open(path())) {
+            return TextDecoder.hasMark(bytes);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }
