@@ -54,12 +54,12 @@ def read_exemptions() -> Exemptions:
         if not line or line.startswith("#"):
             continue
         tool, _, name = line.partition(" ")
-        if tool not in TOOLS or not Path(name).is_file():
+        if tool.partition("/")[0] not in TOOLS or not Path(name).is_file():
             sys.exit(
                 f"hedgerow: a line of {listing} must be one of {', '.join(TOOLS)} and an existing"
                 f" file, got '{line}': correct or remove it"
             )
-        exemptions[tool].add(Path(name))
+        exemptions.setdefault(tool, set()).add(Path(name))
     return exemptions
 
 

@@ -1,3 +1,6 @@
+import javax.tools.Diagnostic;
+import javax.tools.DiagnosticCollector;
+import javax.tools.JavaFileObject;
 import javax.tools.ToolProvider;
 
 private static final List<String> OPTIONS =
@@ -70,7 +73,7 @@ private static String classPathOf(Path directory) throws IOException {
 
 private static boolean passes(Path directory, List<Path> sources) {
     var compiler = ToolProvider.getSystemJavaCompiler();
-    var findings = new StringWriter();
+    var findings = new DiagnosticCollector<JavaFileObject>();
     try (var files = compiler.getStandardFileManager(null, null, StandardCharsets.UTF_8)) {
         var options = new ArrayList<>(OPTIONS);
         // A program of one file has no package.
@@ -78,11 +81,26 @@ private static boolean passes(Path directory, List<Path> sources) {
         options.addAll(List.of("-classpath", classPathOf(directory)));
         options.addAll(List.of("-d", Path.of("target/lint").resolve(directory).toString()));
         var units = files.getJavaFileObjectsFromPaths(sources);
-        boolean passes = compiler.getTask(findings, files, null, options, null, units).call();
-        findings.toString().lines().forEach(line -> IO.println("[ERROR] " + line));
         // With -Werror, Error Prone would stop after the first file that has a warning.
-        return passes && !findings.toString().contains("warning: ");
+        var _ = compiler.getTask(null, files, findings, options, null, units).call();
+        List<String> exemptions = Files.readAllLines(Path.of("dist/lint/exemptions.txt"));
+        List<String> problems =
+                findings.getDiagnostics().stream()
+                        .filter(each ->
+                                each.getKind() != Diagnostic.Kind.NOTE
+                                        && !exemptions.contains(exemption(each)))
+                        .map(Object::toString)
+                        .toList();
+        problems.stream().flatMap(String::lines).forEach(line -> IO.println("[ERROR] " + line));
+        return problems.isEmpty();
     } catch (IOException e) {
         throw new UncheckedIOException("cannot analyse " + directory + ": build it first", e);
     }
+}
+
+/** The line of exemptions.txt that would cover a finding, whose message begins with [CHECK]. */
+private static String exemption(Diagnostic<? extends JavaFileObject> finding) {
+    String check = finding.getMessage(Locale.ROOT).replaceFirst("(?s)^\\[(\\w+)].*", "$1");
+    return "error-prone/%s %s"
+            .formatted(check, finding.getSource() == null ? "" : finding.getSource().getName());
 }

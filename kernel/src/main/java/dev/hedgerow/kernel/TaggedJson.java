@@ -10,6 +10,7 @@ import java.time.OffsetTime;
 import java.time.Period;
 import java.time.ZonedDateTime;
 import java.time.temporal.ChronoField;
+import java.time.temporal.ChronoUnit;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -160,7 +161,10 @@ public final class TaggedJson {
                         : Duration.parse(
                                 text.substring(0, text.indexOf('P') + 1) + text.substring(time));
         return DurationValue.of(
-                period.toTotalMonths(), period.getDays(), rest.getSeconds(), rest.getNano());
+                period.toTotalMonths(),
+                period.get(ChronoUnit.DAYS),
+                rest.getSeconds(),
+                rest.getNano());
     }
 
     private static PointValue point(List<Number> parts) {

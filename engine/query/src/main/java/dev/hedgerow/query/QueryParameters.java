@@ -68,7 +68,7 @@ public final class QueryParameters {
                 || !graph.vocabulary().declares("Decimal")) {
             return parameters;
         }
-        var exact = new LinkedHashMap<>(parameters);
+        var exact = new LinkedHashMap<String, @Nullable Object>(parameters);
         exact.replaceAll((name, value) -> parameters.getOrDefault(name + DIGITS, value));
         return exact;
     }

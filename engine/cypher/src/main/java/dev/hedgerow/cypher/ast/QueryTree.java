@@ -42,9 +42,9 @@ public final class QueryTree {
             }
             case Expression original ->
                     replacement.apply(original, (Expression) rebuilt(original, replacement));
-            case Record _
-                    when node.getClass().getPackageName().equals(Query.class.getPackageName()) ->
-                    rebuilt(node, replacement);
+            case Record record
+                    when record.getClass().getPackageName().equals(Query.class.getPackageName()) ->
+                    rebuilt(record, replacement);
             case null, default -> node;
         };
     }
