@@ -77,7 +77,7 @@ final class CoercionsTest {
                 "MATCH (n:Booking) RETURN n.f = $x AS a UNION MATCH (n:Other) RETURN n.f = $x AS a",
                 "MATCH (b:Booking {real: 3.14159265358979323846, amount: -1234567890123456.78}) RETURN true",
                 "MATCH (b:Booking) RETURN b.amount <> -1234567890123456.79",
-                "RETURN $t = datetime('2026-02-28T23:00Z')",
+                "RETURN $t <> datetime('2026-02-28T23:00Z')",
                 "MATCH (b:Booking) RETURN NOT coalesce(b.at, $x) < $t AND CASE WHEN true THEN b.at END = $t",
                 "MATCH (b:Booking) RETURN CASE $t WHEN b.at THEN true END",
                 "MATCH (b:Booking) WHERE b.f = $x WITH {f: 1} AS b RETURN DISTINCT b.f <> $x ORDER BY b.f <> $x",

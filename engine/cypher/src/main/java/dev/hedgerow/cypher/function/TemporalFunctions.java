@@ -100,7 +100,7 @@ final class TemporalFunctions {
         return switch (arguments[0]) {
             case String text -> TemporalParser.parse(type, text);
             // With its zone alone, it would be the present time.
-            case Map<?, ?> fields when isMissing(fields) -> null;
+            case Map<?, ?> fields when hasOnlyAZone(fields) -> null;
             case Map<?, ?> fields -> TemporalFields.build(type, fields, context.now());
             case Temporal point ->
                     TemporalFields.build(type, Map.of(part(type), point), context.now());
@@ -108,13 +108,15 @@ final class TemporalFunctions {
         };
     }
 
-    /** Whether there are fields besides the zone, and all of them are null. */
-    private static boolean isMissing(Map<?, ?> fields) {
+    /** Whether there is a zone, and other fields that are all null. */
+    private static boolean hasOnlyAZone(Map<?, ?> fields) {
         var values =
                 fields.entrySet().stream()
                         .filter(each -> !"timezone".equalsIgnoreCase(String.valueOf(each.getKey())))
                         .toList();
-        return !values.isEmpty() && values.stream().allMatch(each -> each.getValue() == null);
+        return !values.isEmpty()
+                && values.size() < fields.size()
+                && values.stream().allMatch(each -> each.getValue() == null);
     }
 
     /** The field that takes the part of another value that a type needs. */

@@ -11,6 +11,7 @@ import dev.hedgerow.cypher.ast.Expression.FunctionCall;
 import dev.hedgerow.cypher.ast.Expression.ListLiteral;
 import dev.hedgerow.cypher.ast.Expression.Literal;
 import dev.hedgerow.cypher.ast.Expression.MapLiteral;
+import dev.hedgerow.cypher.ast.ExpressionTree;
 import dev.hedgerow.cypher.ast.Position;
 import dev.hedgerow.cypher.ast.QueryTree;
 import dev.hedgerow.cypher.function.FunctionLibrary;
@@ -96,6 +97,7 @@ public final class Coercions {
         boolean mayBeTimes =
                 !operands.isEmpty()
                         && operands.stream().allMatch(Coercions::mayBeTime)
+                        && ExpressionTree.contains(node, Coercions::canRead)
                         && hasTimes();
         var all = new ArrayList<Optional<Coercion>>();
         for (int i = 0; i < operands.size(); i++) {
@@ -119,6 +121,12 @@ public final class Coercions {
         List<Shape.Type> types = types(shape);
         return types.isEmpty()
                 || types.stream().anyMatch(each -> each.name().equals("ZONED DATETIME"));
+    }
+
+    private static boolean canRead(Expression part) {
+        return part instanceof Expression.Variable
+                || part instanceof Expression.Subquery
+                || part instanceof Expression.PatternComprehension;
     }
 
     private boolean hasTimes() {
