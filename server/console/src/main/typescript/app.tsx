@@ -58,6 +58,8 @@ function View({ place }: { place: Place }) {
             return <SchemaView key={place.graph} place={place} />;
         case "node":
             return <NodeView key={`${place.graph} ${place.type} ${place.key}`} place={place} />;
+        case "backups":
+        case "releases":
         case "unknown":
             return (
                 <Page title="Not found">
@@ -103,6 +105,8 @@ const titles: Record<Place["view"], string> = {
     table: "Table",
     access: "Access",
     audit: "Audit log",
+    backups: "Backups",
+    releases: "Releases",
     graph: "Overview",
     query: "Query",
     schema: "Schema",

@@ -13,6 +13,7 @@ export type Place =
     | { view: "table"; name: string }
     | { view: "access" }
     | { view: "audit" }
+    | { view: "backups"; of?: string }
     | { view: "graph"; graph: string }
     | { view: "query"; graph: string; at?: string; base?: string | undefined; show?: Result; text?: string }
     | { view: "schema"; graph: string; at?: string; show?: "text" }
@@ -21,7 +22,8 @@ export type Place =
     | { view: "history"; graph: string; at?: string }
     | { view: "commit"; graph: string; id: string }
     | { view: "branches"; graph: string }
-    | { view: "reviews"; graph: string }
+    | { view: "releases"; graph: string; at?: string }
+    | { view: "reviews"; graph: string; show?: "merged" | "closed" }
     | { view: "review"; graph: string; id: string }
     | { view: "unknown" };
 
@@ -49,6 +51,8 @@ export function address(place: Place): string {
             return graph ? `${graph}/import` : "/?import";
         case "operations":
             return `/operations${place.id ? `/${encodeURIComponent(place.id)}` : ""}`;
+        case "backups":
+            return `/backups${place.of ? `?of=${encodeURIComponent(place.of)}` : ""}`;
         case "table":
             return `/tables/${encodeURIComponent(place.name)}`;
         case "fleet":
@@ -70,6 +74,7 @@ export function address(place: Place): string {
         case "review":
             return `${graph}/reviews/${encodeURIComponent(place.id)}`;
         case "branches":
+        case "releases":
         case "reviews":
         case "schema":
         case "history":
@@ -96,6 +101,8 @@ export function placeOf(url: URL): Place {
     switch (first) {
         case "operations":
             return graph ? { view: "operations", id: graph } : { view: "operations" };
+        case "backups":
+            return { view: first, ...given({ of: url.searchParams.get("of") || undefined }) };
         case "tables":
             return graph ? { view: "table", name: graph } : { view: "tables" };
         case "fleet":
@@ -141,8 +148,12 @@ export function placeOf(url: URL): Place {
         }
         case "history":
             return type ? { view: "commit", graph, id: type } : { view, graph, ...given({ at }) };
+        case "releases":
+            return { view, graph, ...given({ at }) };
         case "reviews":
-            return type ? { view: "review", graph, id: type } : { view, graph };
+            return type
+                ? { view: "review", graph, id: type }
+                : { view, graph, ...given({ show: show === "merged" || show === "closed" ? show : undefined }) };
         case "node":
             return type && key ? { view, graph, type, key, ...given({ at }) } : { view: "unknown" };
         default:
