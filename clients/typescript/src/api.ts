@@ -223,8 +223,8 @@ export interface Branch {
     behind: number;
     /** Its newest commit */
     last?: Commit;
-    /** What the caller may do */
-    may: ("write" | "merge")[];
+    /** What the caller may do: commit to it, merge reviews into it, create branches and tags, change its schema, its release, or its protection */
+    may: ("write" | "merge" | "fork" | "schema" | "release" | "protect")[];
     lastOperation?: Operation;
     /** When its time to live ends, unless it gets a commit */
     expiresAt?: string;
@@ -993,6 +993,8 @@ export interface Diff {
     truncated: boolean;
     /** The `after` of the next page; absent on the last one */
     next?: string;
+    /** The steps from the schema of one view to that of the other. Absent if there are none, in a review, and for a caller from whom properties are hidden. */
+    schema?: string[];
 }
 
 /** A request for a dry run of a merge. `limit` and `after` select conflicts. */
@@ -2863,6 +2865,8 @@ export interface Review {
     refusals?: ReviewRefusals;
     /** Whether `from` is the standing branch of an agent's memory. The review then covers it up to `commit`, whatever its head is, and a reviewer who closes it reverts its rows. */
     standing: boolean;
+    /** An open review that undoes this one, among the newest 200; absent in lists */
+    undoing?: string;
 }
 
 /** A comment on a review. */
@@ -3645,7 +3649,7 @@ export interface Target {
     kind: string;
     id: string;
     mode: "exclusive" | "shared";
-    /** The name of the graph, while it exists */
+    /** The name of the graph, while it exists or can be undeleted */
     name?: string;
 }
 

@@ -1276,7 +1276,7 @@ class Target:
 
     kind: str
     id: str
-    #: The name of the graph, while it exists
+    #: The name of the graph, while it exists or can be undeleted
     name: str | None = None
 
 

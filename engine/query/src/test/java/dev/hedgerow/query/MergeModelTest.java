@@ -515,6 +515,7 @@ class MergeModelTest {
                             "ann",
                             Optional.empty(),
                             Optional.of(part),
+                            false,
                             false);
             if (!graph.revertTo(TRUSTED, request, _ -> {})
                     .orThrow()

@@ -98,6 +98,7 @@ final class TokenResource {
         Principal principal = call.principal();
         Optional<AccessToken.Owner> owner = owner(principal, requested);
         AccessToken token = token(principal, requested, owner);
+        List<String> graphs = names(token.scope());
         String secret = tokens.newSecret();
         var result =
                 once.execute(
@@ -120,7 +121,7 @@ final class TokenResource {
                                             "create a token",
                                             "",
                                             token.id(),
-                                            token.summary());
+                                            token.summary(graphs));
                             return token.id();
                         });
         if (result.replayed()) {
@@ -299,6 +300,11 @@ final class TokenResource {
     }
 
     private Scope scope(Principal principal, CreateToken requested) {
+        if (requested.branches().filter(prefix -> prefix.contains("*")).isPresent()) {
+            throw Call.invalid(
+                    "A token's branches must be the beginning of their names, such as 'agent/', got '%.100s': leave out the asterisk"
+                            .formatted(requested.branches().get()));
+        }
         if (requested.memory().isPresent()) {
             return memoryScope(principal, requested, requested.memory().get());
         }
@@ -385,7 +391,7 @@ final class TokenResource {
                                 tokens.requireAdministrator(
                                         tx,
                                         principal.tenant(),
-                                        "Cannot revoke %s without --force: it is the last credential that administers the tenant"
+                                        "Cannot revoke %s: it is the last credential that administers the tenant (--force revokes it anyway)"
                                                 .formatted(id));
                             }
                             authorizer

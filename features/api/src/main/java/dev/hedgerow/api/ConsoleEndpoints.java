@@ -22,6 +22,7 @@ public interface ConsoleEndpoints {
     Endpoint<NoParameters, String> CONSOLE_TABLE = page("/tables/{name}");
     Endpoint<NoParameters, String> CONSOLE_ACCESS = page("/access");
     Endpoint<NoParameters, String> CONSOLE_AUDIT = page("/audit");
+    Endpoint<NoParameters, String> CONSOLE_BACKUPS = page("/backups");
     Endpoint<NoParameters, String> CONSOLE_GRAPH = page("/g/{name}");
     Endpoint<NoParameters, String> CONSOLE_VIEW = page("/g/{name}/{view}");
     Endpoint<NoParameters, String> CONSOLE_ITEM = page("/g/{name}/{view}/{type}");

@@ -31,7 +31,8 @@ public final class History {
      * @param behind the number of commits of the parent that the branch does not contain, at most
      *     100
      * @param last its newest commit
-     * @param may what the caller may do
+     * @param may what the caller may do: commit to it, merge reviews into it, create branches and
+     *     tags, change its schema, its release, or its protection
      * @param expiresAt when its time to live ends, unless it gets a commit
      * @param deleteOnMerge whether its merge deletes it
      */
@@ -49,7 +50,8 @@ public final class History {
             int ahead,
             int behind,
             Optional<Commit> last,
-            @Constraint(oneOf = {"write", "merge"}) List<String> may,
+            @Constraint(oneOf = {"write", "merge", "fork", "schema", "release", "protect"})
+                    List<String> may,
             Optional<Operation> lastOperation,
             Optional<Instant> expiresAt,
             boolean deleteOnMerge) {}
@@ -208,6 +210,8 @@ public final class History {
      * @param changes nodes before relationships, ordered by type and key
      * @param truncated whether there are more changes after this page
      * @param next the {@code after} of the next page; absent on the last one
+     * @param schema the steps from the schema of one view to that of the other. Absent if there are
+     *     none, in a review, and for a caller from whom properties are hidden.
      */
     public record Diff(
             String graph,
@@ -217,7 +221,8 @@ public final class History {
             boolean counted,
             List<Change> changes,
             boolean truncated,
-            Optional<String> next) {}
+            Optional<String> next,
+            Optional<List<String>> schema) {}
 
     /**
      * The preview of a merge. With violations, the merge would be rejected.

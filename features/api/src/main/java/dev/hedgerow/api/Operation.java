@@ -79,7 +79,7 @@ public record Operation(
     /**
      * An object on which the operation works.
      *
-     * @param name the name of the graph, while it exists
+     * @param name the name of the graph, while it exists or can be undeleted
      */
     public record Target(
             String kind,

@@ -36,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  * @param standing whether {@code from} is the standing branch of an agent's memory. The review then
  *     covers it up to {@code commit}, whatever its head is, and a reviewer who closes it reverts
  *     its rows.
+ * @param undoing an open review that undoes this one, among the newest 200; absent in lists
  */
 public record Review(
         String id,
@@ -59,7 +60,8 @@ public record Review(
         Optional<String> notAutomatic,
         Optional<Approvals> approvals,
         Optional<Refusals> refusals,
-        boolean standing) {
+        boolean standing,
+        Optional<String> undoing) {
     /**
      * Why the caller's rights or the state of the review rule out an action; absent if they do not.
      * A request can still fail for its arguments.

@@ -202,8 +202,19 @@ public interface RowEndpoints {
      *
      * @param from the first version: a branch, tag, commit or time
      * @param to the second version; default: {@code main}
+     * @param mergeBase whether the first version is the merge base of the branches {@code from} and
+     *     {@code to}, so that only the changes of {@code to} are listed
      */
-    record DiffRequest(String graph, String from, Optional<String> to, Selection selection) {}
+    record DiffRequest(
+            String graph,
+            String from,
+            Optional<String> to,
+            boolean mergeBase,
+            Selection selection) {
+        public DiffRequest(String graph, String from, Optional<String> to, Selection selection) {
+            this(graph, from, to, false, selection);
+        }
+    }
 
     /**
      * Lists the commits of a branch after a position, oldest first, with their schema changes and

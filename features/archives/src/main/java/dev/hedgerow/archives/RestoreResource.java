@@ -159,7 +159,7 @@ record RestoreResource(Core core) {
                 new Plan(
                         principal,
                         graph,
-                        choose(series, body.backup(), at, ownBackups(graph.id())),
+                        choose(series, body.backup(), at, requireOwn(series, graph, body.backup())),
                         at,
                         body.allowErased().orElse(false));
         // before the erased data gets into the files again
@@ -169,7 +169,7 @@ record RestoreResource(Core core) {
                 RequestOperation.ofNewGraph(
                         core.operations(),
                         principal.origin(),
-                        "load-dump",
+                        "restore",
                         graph.name(),
                         Optional.empty(),
                         run -> {
@@ -212,6 +212,23 @@ record RestoreResource(Core core) {
         return backup ->
                 !BackupSeries.time(backup)
                         .isAfter(until.getOrDefault(BackupSeries.owner(backup), Instant.MIN));
+    }
+
+    /** {@link #ownBackups}, unless only other graphs of this name have the wanted one. */
+    private Predicate<String> requireOwn(
+            BackupSeries series, CatalogEntry graph, Optional<String> backup) {
+        Predicate<String> isOwn = ownBackups(graph.id());
+        List<String> listed =
+                series.list().stream()
+                        .filter(each -> backup.map(each::equals).orElse(true))
+                        .toList();
+        if (!listed.isEmpty() && listed.stream().noneMatch(isOwn)) {
+            throw HedgerowException.of(
+                    Failure.NOT_FOUND,
+                    "Cannot restore '%s' in place: the backup %s belongs to another graph that had this name. Restore it as a new graph"
+                            .formatted(graph.name(), listed.getFirst()));
+        }
+        return isOwn;
     }
 
     /** A restore in place that is authorized. */

@@ -101,7 +101,8 @@ record MaskedReviews(Core core, Graph graph) {
                 whole.notAutomatic().map(_ -> MaskedCallers.WITHHELD),
                 whole.approvals(),
                 whole.refusals().map(MaskedReviews::refusals),
-                whole.standing());
+                whole.standing(),
+                whole.undoing());
     }
 
     private Review.Effect effect(StoredReview review, Review.Effect whole) {

@@ -5,6 +5,7 @@ import dev.hedgerow.core.access.Authorizer;
 import dev.hedgerow.core.access.Permissions;
 import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.access.Privilege;
+import dev.hedgerow.core.route.PlainMessages;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.Reader;
@@ -102,7 +103,7 @@ record RefusedActions(Reader now, Principal principal, Graph graph, StoredReview
             check.run();
             return Optional.empty();
         } catch (HedgerowException e) {
-            return Optional.ofNullable(e.getMessage());
+            return Optional.ofNullable(e.getMessage()).map(PlainMessages::of);
         }
     }
 }

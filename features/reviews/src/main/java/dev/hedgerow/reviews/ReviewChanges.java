@@ -511,7 +511,8 @@ final class ReviewChanges {
                 true,
                 changes,
                 next.isPresent(),
-                next);
+                next,
+                Optional.empty());
     }
 
     ChangeView.Groups groups(Principal principal, ListReviewGroupsRequest request) {
@@ -570,6 +571,10 @@ final class ReviewChanges {
                 : StepGroups.of(
                         opened.index().preview(),
                         reviews.decisions(graph, review).values(),
+                        new ResolutionTexts(
+                                review,
+                                List.of(opened.target(), opened.source()),
+                                GraphSettings.captions(core.store(), graph.id())),
                         reviews.interpreter());
     }
 

@@ -1,6 +1,5 @@
 package dev.hedgerow.reviews;
 
-import dev.hedgerow.api.Excerpts;
 import dev.hedgerow.api.Review;
 import dev.hedgerow.api.Review.Conflicts;
 import dev.hedgerow.api.Review.ResolveConflict;
@@ -10,13 +9,15 @@ import dev.hedgerow.api.ReviewEndpoints.ResolveReviewRequest;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.access.Privilege;
-import dev.hedgerow.core.change.ValueTexts;
+import dev.hedgerow.core.catalog.GraphSettings;
 import dev.hedgerow.core.route.Call;
 import dev.hedgerow.core.route.Route;
 import dev.hedgerow.graph.Commit.Difference;
 import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.MergeConflict;
 import dev.hedgerow.graph.MergePreview;
+import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
@@ -32,7 +33,6 @@ record ReviewConflicts(Core core, ReviewResource reviews) {
     private static final String DECIDE = "resolve conflicts";
     private static final int DECISIONS_MAX = 10_000;
     private static final int LINES_MAX = 3;
-    private static final int CONFLICT_CHARS = 200;
 
     List<Route> routes() {
         return List.of(
@@ -106,21 +106,29 @@ record ReviewConflicts(Core core, ReviewResource reviews) {
                             changed.review(),
                             reviews.event(ReviewEvent.Kind.CONFLICT_RESOLVED, call.principal())
                                     .byReviewer(true)
-                                    .withChanges(
-                                            decisions.size(),
-                                            given.stream()
-                                                    .limit(LINES_MAX)
-                                                    .map(ReviewConflicts::line)
-                                                    .toList()));
+                                    .withChanges(decisions.size(), lines(changed, given)));
                 });
     }
 
-    private static ReviewEvent.Line line(ResolveConflict decision) {
-        String choice =
-                decision.take()
-                        .map(side -> side.equals("none") ? "resolution withdrawn" : "took " + side)
-                        .orElse("typed a value");
-        String id = ValueTexts.escaped(Excerpts.cut(decision.conflict(), CONFLICT_CHARS));
+    private List<ReviewEvent.Line> lines(
+            ReviewResource.Changed changed, List<ResolveConflict> given) {
+        Graph graph = core.graphs().open(changed.graph());
+        StoredReview review = changed.review();
+        try (GraphView target = graph.view(new ViewAddress.Head(review.into()));
+                GraphView source = graph.view(new ViewAddress.Head(review.from()))) {
+            var texts =
+                    new ResolutionTexts(
+                            review,
+                            List.of(target, source),
+                            GraphSettings.captions(core.store(), graph.id()));
+            return given.stream().limit(LINES_MAX).map(each -> line(each, texts)).toList();
+        }
+    }
+
+    private static ReviewEvent.Line line(ResolveConflict decision, ResolutionTexts texts) {
+        String take = decision.take().orElse("value");
+        String choice = take.equals("none") ? "resolution withdrawn" : "took " + texts.choice(take);
+        String id = texts.subject(decision.conflict());
         return new ReviewEvent.Line(
                 id + ": " + choice, ChangeQuotes.ofConflict(id, choice), ReviewEvent.EVERYWHERE);
     }

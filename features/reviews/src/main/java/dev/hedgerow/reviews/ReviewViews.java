@@ -75,7 +75,8 @@ final class ReviewViews {
                         : approvals,
                 reader.map(caller ->
                         new RefusedActions(now, caller, graph, review).view(effect, approvals)),
-                review.isStanding());
+                review.isStanding(),
+                reader.flatMap(_ -> Undos.pending(now, graph, review)));
     }
 
     private static List<Review.Event> events(Reader now, Graph graph, StoredReview review) {

@@ -93,6 +93,7 @@ record RowReverts(
                         principal.actor() + StandingBranches.AS_REVIEWER,
                         Optional.empty(),
                         Optional.of(keys),
+                        true,
                         true);
         return RequestOperation.runIfLarge(
                 core.operations(),

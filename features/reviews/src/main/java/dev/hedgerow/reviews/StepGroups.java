@@ -36,14 +36,17 @@ final class StepGroups {
 
     /** Charges the current account. */
     static List<Group> of(
-            MergePreview preview, Collection<Decision> decisions, ChangeInterpreter interpreter) {
+            MergePreview preview,
+            Collection<Decision> decisions,
+            ResolutionTexts texts,
+            ChangeInterpreter interpreter) {
         var all = new StepGroups();
         all.addSchema(preview, interpreter);
         for (Dataset.Consequence each : preview.datasets()) {
             String kind = each.subject().name().toLowerCase(Locale.ROOT);
             all.add(kind, "update", sentence(ValueTexts.escaped(each.sentence())));
         }
-        all.addResolutions(decisions);
+        all.addResolutions(decisions, texts);
         return all.groups;
     }
 
@@ -83,15 +86,20 @@ final class StepGroups {
         }
     }
 
-    private void addResolutions(Collection<Decision> decisions) {
+    private void addResolutions(Collection<Decision> decisions, ResolutionTexts texts) {
         if (decisions.isEmpty()) {
             return;
         }
         List<Step> steps =
-                decisions.stream().limit(RESOLUTIONS_MAX).map(StepGroups::resolution).toList();
+                decisions.stream()
+                        .limit(RESOLUTIONS_MAX)
+                        .map(each -> resolution(each, texts))
+                        .toList();
         String title =
                 count(decisions.size(), "resolution")
-                        + ", void if the conflict has changed since"
+                        + (texts.review().state().isOpen()
+                                ? ", void if the conflict has changed since"
+                                : "")
                         + (steps.size() < decisions.size() ? "; the first " + steps.size() : "");
         add(
                 "resolution",
@@ -101,16 +109,16 @@ final class StepGroups {
                 Stream.concat(Stream.of(title), steps.stream().map(Step::summary)));
     }
 
-    private static Step resolution(Decision decision) {
+    private static Step resolution(Decision decision, ResolutionTexts texts) {
         Review.Resolution chosen = decision.view();
         return sentence(
                 "resolved by %s: %s = %s"
                         .formatted(
                                 ValueTexts.escaped(decision.actor()),
-                                ValueTexts.escaped(Excerpts.cut(decision.conflict(), VALUE_MAX)),
+                                texts.subject(decision.conflict()),
                                 chosen.take().equals("value")
                                         ? Excerpts.cut(ValueTexts.of(chosen.value()), VALUE_MAX)
-                                        : chosen.take()));
+                                        : texts.choice(chosen.take())));
     }
 
     private static String count(int number, String noun) {

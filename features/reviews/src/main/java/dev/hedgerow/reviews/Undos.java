@@ -18,11 +18,14 @@ import dev.hedgerow.kernel.Digests;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
+import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.SchemaStep;
 import dev.hedgerow.schema.Schemas;
+import dev.hedgerow.store.Reader;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Undoes the merge of a review with another review, from a branch that its caller may write. */
 record Undos(Core core, ReviewResource reviews) {
@@ -30,6 +33,9 @@ record Undos(Core core, ReviewResource reviews) {
     private static final String UNDO = "undo/";
     private static final int SUFFIX_BYTES = 4;
     private static final int NAME_MAX = 100;
+
+    /** The newest reviews, among which an open undo is looked for. */
+    private static final int PENDING_SEARCHED = 200;
 
     List<Route> routes() {
         return List.of(
@@ -63,12 +69,18 @@ record Undos(Core core, ReviewResource reviews) {
         List<Commit> last = open.log(new ViewAddress.AtCommit(merge), Optional.empty(), 2);
         Commit merged = last.getFirst();
         Commit previous = last.getLast();
+        Schema after = open.schema(merged.schemaVersion());
+        List<SchemaStep> steps = Schemas.compare(open.schema(previous.schemaVersion()), after);
+        // Later facts rely on the schema that the first review of a memory has brought.
+        Predicate<SchemaStep> isBuiltIn =
+                step ->
+                        reviews.interpreter().appliesTo(after)
+                                && reviews.interpreter().isBuiltIn(step);
         boolean schemaStays =
-                Schemas.compare(
-                                open.schema(previous.schemaVersion()),
-                                open.schema(merged.schemaVersion()))
-                        .stream()
-                        .allMatch(step -> step.category() == SchemaStep.Category.ADDITIVE);
+                steps.stream()
+                        .allMatch(
+                                isBuiltIn.or(
+                                        step -> step.category() == SchemaStep.Category.ADDITIVE));
         if (merged.counts().total() == 0 && schemaStays) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
@@ -93,7 +105,9 @@ record Undos(Core core, ReviewResource reviews) {
                         .revertTo(
                                 principal,
                                 graph,
-                                revert.revertingChecks(true),
+                                revert.revertingChecks(true)
+                                        .keepingSchema(
+                                                schemaStays && steps.stream().anyMatch(isBuiltIn)),
                                 before.toString(),
                                 "",
                                 _ -> {});
@@ -104,6 +118,25 @@ record Undos(Core core, ReviewResource reviews) {
                 new ReviewResource.OpenRequest(
                         branch, review.into(), Optional.of(title), message, Optional.of(id));
         return reviews.open(principal, graph, undo, call.key());
+    }
+
+    /** The newest review that undoes a merged one, and has not ended. */
+    static Optional<String> pending(Reader now, Graph graph, StoredReview review) {
+        if (review.end().flatMap(StoredReview.End::commit).isEmpty()) {
+            return Optional.empty();
+        }
+        return ReviewStore.list(
+                        now, graph.id(), Optional.empty(), Optional.empty(), PENDING_SEARCHED)
+                .reviews()
+                .stream()
+                .filter(each -> each.state().isOpen() && each.from().contains(UNDO))
+                .filter(each ->
+                        Timeline.of(graph, each)
+                                .find(now, 1)
+                                .flatMap(ReviewEvent::related)
+                                .equals(Optional.of(review.id())))
+                .map(StoredReview::id)
+                .findFirst();
     }
 
     /** A repeated request continues with the branch. */

@@ -303,6 +303,7 @@ public record MergeRequest(
      * @param part the rows to revert, if not all; {@code at} can then be any state that the branch
      *     contains
      * @param revertsChecks whether the checks that the branch has now are reverted too
+     * @param keepsSchema whether the present schema stays, also if it has done more than grow
      */
     public record RevertTo(
             String branch,
@@ -312,7 +313,8 @@ public record MergeRequest(
             String actor,
             Optional<IdempotencyKey> idempotencyKey,
             Optional<Set<EntityKey>> part,
-            boolean revertsChecks) {
+            boolean revertsChecks,
+            boolean keepsSchema) {
         public RevertTo(
                 String branch,
                 ViewAddress at,
@@ -320,16 +322,39 @@ public record MergeRequest(
                 String message,
                 String actor,
                 Optional<IdempotencyKey> idempotencyKey) {
-            this(branch, at, ifHead, message, actor, idempotencyKey, Optional.empty(), false);
+            this(
+                    branch,
+                    at,
+                    ifHead,
+                    message,
+                    actor,
+                    idempotencyKey,
+                    Optional.empty(),
+                    false,
+                    false);
+        }
+
+        public RevertTo keepingSchema(boolean keeps) {
+            return new RevertTo(
+                    branch, at, ifHead, message, actor, idempotencyKey, part, revertsChecks, keeps);
         }
 
         public RevertTo revertingChecks(boolean reverts) {
-            return new RevertTo(branch, at, ifHead, message, actor, idempotencyKey, part, reverts);
+            return new RevertTo(
+                    branch, at, ifHead, message, actor, idempotencyKey, part, reverts, keepsSchema);
         }
 
         public RevertTo ifHead(Optional<CommitTimestamp> head) {
             return new RevertTo(
-                    branch, at, head, message, actor, idempotencyKey, part, revertsChecks);
+                    branch,
+                    at,
+                    head,
+                    message,
+                    actor,
+                    idempotencyKey,
+                    part,
+                    revertsChecks,
+                    keepsSchema);
         }
 
         /** The request that previews a revert of all rows. */

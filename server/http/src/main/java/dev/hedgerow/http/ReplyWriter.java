@@ -1,7 +1,9 @@
 package dev.hedgerow.http;
 
+import dev.hedgerow.core.route.Call;
 import dev.hedgerow.core.route.EventSink;
 import dev.hedgerow.core.route.LineSink;
+import dev.hedgerow.core.route.PlainMessages;
 import dev.hedgerow.core.route.Problems;
 import dev.hedgerow.core.route.Reply;
 import dev.hedgerow.kernel.AdmissionControl;
@@ -124,7 +126,11 @@ final class ReplyWriter {
     }
 
     /** Reports a failure: as a problem document, or at the end of a response that has begun. */
-    void fail(HedgerowException e) throws IOException {
+    void fail(HedgerowException failure) throws IOException {
+        HedgerowException e =
+                request.getHeaders().contains(Call.SESSION_HEADER)
+                        ? PlainMessages.of(failure)
+                        : failure;
         var document = Problems.document(e);
         if (e.failure() == Failure.OVERLOADED && !response.isCommitted()) {
             // Clients retry after the status, and not after a last line.

@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /**
  * An access token or a session, without its secret.
@@ -112,20 +111,17 @@ public record AccessToken(
                 .orElse(actor);
     }
 
-    /** What it allows, for the audit log. */
-    public String summary() {
+    /**
+     * What it allows, for the audit log.
+     *
+     * @param graphs the patterns of its scope, and the names of its graphs
+     */
+    public String summary(List<String> graphs) {
         var parts = new ArrayList<>(List.of(name, "to " + ResponseFormats.word(right)));
         expires.ifPresent(end -> parts.add("until " + ResponseFormats.time(end)));
         owner.ifPresent(_ -> parts.add("for its creator"));
         scope.branches().ifPresent(prefix -> parts.add("branches '%s'".formatted(prefix)));
-        scope.graphs()
-                .ifPresent(ids ->
-                        parts.add(
-                                "graphs "
-                                        + Stream.concat(
-                                                        scope.patterns().stream(),
-                                                        ids.stream().map(GraphId::value))
-                                                .toList()));
+        scope.graphs().ifPresent(_ -> parts.add("graphs " + graphs));
         scope.queries().ifPresent(names -> parts.add("queries " + names));
         if (scope.memoryOnly()) {
             parts.add("only as a memory");

@@ -372,7 +372,7 @@ public final class AccessTokens {
         throw HedgerowException.of(
                 Failure.WRONG_STATE,
                 refusal
-                        + ". First create another administrator with 'hedgerow token create NAME --right administer --ownerless'");
+                        + ". First create another administrator, as in 'hedgerow token create NAME --right administer --ownerless'");
     }
 
     private Optional<Principal> standIn(

@@ -341,7 +341,8 @@ public final class Authorizer {
         return graphs.lastEntry(id);
     }
 
-    private Optional<String> lastName(GraphId id) {
+    /** The name of {@link #lastEntry}; empty once the graph is removed. */
+    public Optional<String> lastName(GraphId id) {
         try {
             return Optional.of(graphs.lastEntry(id).name());
         } catch (HedgerowException e) {

@@ -37,9 +37,9 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.store.Transaction;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -266,13 +266,6 @@ public final class BranchResource {
     private History.Branch details(Principal principal, Graph open, Branch branch) {
         Optional<String> parent = branch.parent();
         boolean isMasked = MaskedCallers.includes(principal, open.entry());
-        var may = new ArrayList<String>();
-        if (mayWrite(principal, open, branch)) {
-            may.add("write");
-        }
-        if (Authorizer.allows(principal, Privilege.APPROVE, open.entry(), branch) && !isMasked) {
-            may.add("merge");
-        }
         CommitTimestamp head = open.head(branch.name());
         Optional<Instant> end;
         Optional<Lifetime> lifetime;
@@ -305,7 +298,7 @@ public final class BranchResource {
                                 isMasked
                                         ? GraphViews.masked(last, true, principal.actor())
                                         : GraphViews.commit(last, true, Optional.empty(), false)),
-                may,
+                may(principal, open, branch, isMasked),
                 engine.operations()
                         .latest(RequestOperation.target(open.id().value(), branch.name()))
                         .filter(_ -> !isMasked)
@@ -316,6 +309,31 @@ public final class BranchResource {
                         .map(OperationViews::withoutSteps),
                 end.map(ResponseFormats::time),
                 lifetime.flatMap(Lifetime::deleteOnMerge).orElse(false));
+    }
+
+    private List<String> may(Principal principal, Graph open, Branch branch, boolean isMasked) {
+        Predicate<Privilege> has =
+                needed -> Authorizer.allows(principal, needed, open.entry(), branch);
+        boolean writes = mayWrite(principal, open, branch);
+        boolean administers = has.test(Privilege.ADMINISTER);
+        return Stream.of(
+                        Map.entry("write", writes),
+                        Map.entry("merge", has.test(Privilege.APPROVE) && !isMasked),
+                        Map.entry(
+                                "fork",
+                                Authorizer.allows(principal, Privilege.WRITE, open.entry())),
+                        Map.entry(
+                                "schema",
+                                has.test(Privilege.SCHEMA)
+                                        && Authorizer.mayCommit(principal, open, branch.name())),
+                        Map.entry(
+                                "release",
+                                has.test(Privilege.RELEASE)
+                                        && (administers || !branch.rules().isProtected())),
+                        Map.entry("protect", administers))
+                .filter(Map.Entry::getValue)
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     private boolean mayWrite(Principal principal, Graph open, Branch branch) {

@@ -201,7 +201,7 @@ public final class SchemaResource {
             if (ifVersion.orElse(version) != version) {
                 throw HedgerowException.of(
                         Failure.PRECONDITION_FAILED,
-                        "The schema of '%s' has version %d, not %d as 'ifVersion' requires: plan again against the current schema"
+                        "The schema of '%s' has version %d, expected %d ('ifVersion'): plan again against the current schema"
                                 .formatted(branch, version, ifVersion.orElseThrow()));
             }
             return new Change(

@@ -206,8 +206,7 @@ public final class OperationResource {
         for (Target target : operation.targets()) {
             RequestOperation.branchOf(target)
                     .ifPresent(branch ->
-                            authorizer
-                                    .name(new GraphId(branch.getKey()))
+                            name(new GraphId(branch.getKey()))
                                     .ifPresent(name ->
                                             names.put(
                                                     target.id(),
@@ -215,12 +214,14 @@ public final class OperationResource {
                                                             ? name
                                                             : name + "@" + branch.getValue())));
             if (GraphId.matches(target.id())) {
-                authorizer
-                        .name(new GraphId(target.id()))
-                        .ifPresent(name -> names.put(target.id(), name));
+                name(new GraphId(target.id())).ifPresent(name -> names.put(target.id(), name));
             }
         }
         return names;
+    }
+
+    private Optional<String> name(GraphId graph) {
+        return authorizer.name(graph).or(() -> authorizer.lastName(graph));
     }
 
     public dev.hedgerow.api.Operation show(Principal principal, OperationId id) {

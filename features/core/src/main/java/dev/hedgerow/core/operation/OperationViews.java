@@ -32,7 +32,7 @@ public final class OperationViews {
     }
 
     /**
-     * @param names of the graphs among its targets, by the target's id; a deleted graph has none
+     * @param names of the graphs among its targets, by the target's id; a removed graph has none
      * @param blockers the operations for which it waits, as far as the caller can access them
      */
     static Operation detailed(

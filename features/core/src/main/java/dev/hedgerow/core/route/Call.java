@@ -12,6 +12,8 @@ import java.util.function.BooleanSupplier;
  * with uploads; a stream or a form can be read once.
  */
 public interface Call {
+    /** Only the console sends this header. */
+    String SESSION_HEADER = "hedgerow-session";
 
     /** The caller when the request began. An endpoint without a token has none. */
     Principal principal();

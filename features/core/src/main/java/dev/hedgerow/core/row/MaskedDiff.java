@@ -60,7 +60,8 @@ public record MaskedDiff(Engine engine, Graph graph) {
                     true,
                     RowViews.changes(listed, captions, List.of(after, before)),
                     selected > end,
-                    selected > end ? Optional.of(Long.toString(end)) : Optional.empty());
+                    selected > end ? Optional.of(Long.toString(end)) : Optional.empty(),
+                    Optional.empty());
         }
     }
 

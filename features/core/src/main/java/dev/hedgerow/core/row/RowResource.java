@@ -451,10 +451,14 @@ public final class RowResource {
      */
     private History.Diff diff(Call call, DiffRequest request) {
         Principal principal = call.principal();
-        ViewAddress from = ViewAddress.parse(request.from());
+        ViewAddress given = ViewAddress.parse(request.from());
         ViewAddress to = Parameters.view(request.to());
         Difference.Selection selection = selection(request.selection());
         Graph open = authorizer.graph(principal, Privilege.READ, COMPARE, request.graph());
+        ViewAddress from =
+                request.mergeBase()
+                        ? mergeBase(open, Parameters.branch(request.to()), request.from())
+                        : given;
         if (MaskedCallers.includes(principal, open.entry())) {
             return new MaskedDiff(engine, open).between(from, to, selection);
         }
@@ -471,7 +475,18 @@ public final class RowResource {
                         found.changes(),
                         List.of(found.to(), found.from())),
                 found.truncated(),
-                found.next());
+                found.next(),
+                Optional.of(RowViews.schemaSteps(open, from, to))
+                        .filter(steps -> !steps.isEmpty()));
+    }
+
+    private static ViewAddress mergeBase(Graph graph, String branch, String other) {
+        return graph.mergeBase(branch, other)
+                .orElseThrow(() ->
+                        HedgerowException.of(
+                                Failure.WRONG_STATE,
+                                "Cannot list the changes of '%s' alone: it has no single merge base with '%s'. A review shows what its merge would change"
+                                        .formatted(branch, other)));
     }
 
     /** The page of changes that the query selects. */

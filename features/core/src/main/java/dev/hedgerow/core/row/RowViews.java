@@ -87,6 +87,15 @@ public final class RowViews {
                                 graph.schema(last.getFirst().schemaVersion())));
     }
 
+    static List<String> schemaSteps(Graph graph, ViewAddress from, ViewAddress to) {
+        try (GraphView before = graph.view(from);
+                GraphView after = graph.view(to)) {
+            return before.schema().version() == after.schema().version()
+                    ? List.of()
+                    : texts(Schemas.compare(before.schema(), after.schema()));
+        }
+    }
+
     /** A commit and the one before it; fewer if it is the first, or its branch is deleted. */
     public static List<Commit> withPrevious(Graph graph, String branch, CommitTimestamp commit) {
         return graph.findBranch(branch).isEmpty()

@@ -457,7 +457,10 @@ sealed interface MergeSource {
                         "The branch '%s' does not have the commit %s in its history: see 'log', or merge the branch that has it"
                                 .formatted(into.name(), earlier.head()));
             }
-            int version = part.isPresent() ? into.schemaVersion() : earlier.schemaVersion();
+            int version =
+                    part.isPresent() || revert.keepsSchema()
+                            ? into.schemaVersion()
+                            : earlier.schemaVersion();
             schema = SchemaMerge.reverted(target.catalog(), context, into, version);
         }
 

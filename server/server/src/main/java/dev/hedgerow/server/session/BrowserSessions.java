@@ -43,7 +43,7 @@ import java.util.stream.Stream;
  */
 public final class BrowserSessions {
     /** A hash of the origin, a dot, and the second half of the token. */
-    public static final String HEADER = "hedgerow-session";
+    public static final String HEADER = Call.SESSION_HEADER;
 
     private static final String COOKIE = "hedgerow-";
     private static final String FLOW = COOKIE + "flow";

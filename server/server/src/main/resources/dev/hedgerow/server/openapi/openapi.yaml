@@ -462,6 +462,7 @@ paths:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
         - {name: from, in: query, required: true, description: "The first version: a branch, tag, commit or time", schema: {type: string}}
         - {name: to, in: query, description: "The second version; default: `main`", schema: {type: string}}
+        - {name: mergeBase, in: query, description: "Whether the first version is the merge base of the branches `from` and `to`, so that only the changes of `to` are listed", schema: {type: boolean, default: false}}
         - {name: type, in: query, description: "Lists only rows of this node or relationship type", schema: {type: string}}
         - {name: op, in: query, description: "Lists only changes of this kind", schema: {type: string, enum: [insert, update, delete]}}
         - {name: limit, in: query, description: "The maximum number of listed changes", schema: {type: integer, minimum: 0, maximum: 10000, default: 100}}
@@ -2632,6 +2633,14 @@ paths:
       responses:
         "200": {description: Success, content: {"text/html": {schema: {type: string}}}}
         default: {$ref: "#/components/responses/problem"}
+  /backups:
+    get:
+      tags: [Console]
+      operationId: consoleBackups
+      security: []
+      responses:
+        "200": {description: Success, content: {"text/html": {schema: {type: string}}}}
+        default: {$ref: "#/components/responses/problem"}
   /g/{name}:
     get:
       tags: [Console]
@@ -2872,7 +2881,7 @@ components:
         ahead: {type: integer, description: "The number of commits that the parent does not contain, at most 100"}
         behind: {type: integer, description: "The number of commits of the parent that the branch does not contain, at most 100"}
         last: {$ref: "#/components/schemas/Commit", description: "Its newest commit"}
-        may: {type: array, items: {type: string, enum: [write, merge]}, description: "What the caller may do"}
+        may: {type: array, items: {type: string, enum: [write, merge, fork, schema, release, protect]}, description: "What the caller may do: commit to it, merge reviews into it, create branches and tags, change its schema, its release, or its protection"}
         lastOperation: {$ref: "#/components/schemas/Operation"}
         expiresAt: {type: string, format: date-time, description: "When its time to live ends, unless it gets a commit"}
         deleteOnMerge: {type: boolean, description: "Whether its merge deletes it"}
@@ -3545,6 +3554,7 @@ components:
         changes: {type: array, items: {$ref: "#/components/schemas/Change"}, description: "Nodes before relationships, ordered by type and key"}
         truncated: {type: boolean, description: "Whether there are more changes after this page"}
         next: {type: string, description: "The `after` of the next page; absent on the last one"}
+        schema: {type: array, items: {type: string}, description: "The steps from the schema of one view to that of the other. Absent if there are none, in a review, and for a caller from whom properties are hidden."}
     DryRunMerge:
       description: "A request for a dry run of a merge. `limit` and `after` select conflicts."
       type: object
@@ -5123,6 +5133,7 @@ components:
         approvals: {$ref: "#/components/schemas/Approvals", description: "Who has approved it; absent if there are none and none are needed, and in lists"}
         refusals: {$ref: "#/components/schemas/ReviewRefusals", description: "The actions that the caller cannot take, with reasons; absent in lists"}
         standing: {type: boolean, description: "Whether `from` is the standing branch of an agent's memory. The review then covers it up to `commit`, whatever its head is, and a reviewer who closes it reverts its rows."}
+        undoing: {type: string, description: "An open review that undoes this one, among the newest 200; absent in lists"}
     ReviewComment:
       description: "A comment on a review."
       type: object
@@ -5782,7 +5793,7 @@ components:
         kind: {type: string}
         id: {type: string}
         mode: {type: string, enum: [exclusive, shared]}
-        name: {type: string, description: "The name of the graph, while it exists"}
+        name: {type: string, description: "The name of the graph, while it exists or can be undeleted"}
     Task:
       description: "An action that runs as an operation."
       type: object

@@ -532,6 +532,7 @@ final class OpenapiTour {
         recorded("consoleTables", server.get("/tables"));
         recorded("consoleTable", server.get("/tables/x"));
         recorded("consoleAccess", server.get("/access"));
+        recorded("consoleBackups", server.get("/backups"));
         recorded("consoleAudit", server.get("/audit"));
         recorded("consoleGraph", server.get("/g/tour"));
         recorded("consoleView", server.get("/g/tour/query"));

@@ -624,6 +624,25 @@ final class FactReviewTest extends MemoryFixture {
     }
 
     @Test
+    void undoOfTheFirstReviewKeepsTheSchemaOfTheMemory() {
+        wren.remember("Xena lives in Rome", "Xena");
+        String first = wren.propose();
+        ok(memory.read(first).merge());
+        wren.remember("The office opens at nine");
+        wren.publish();
+        JsonNode schema = memory.get("/schema").get("text");
+
+        String undo = memory.person("POST", "/reviews/" + first + "/undo", Map.of()).text("id");
+        assertThat(memory.get("/reviews/" + first).path("undoing").asString()).isEqualTo(undo);
+        ok(memory.read(undo).merge());
+
+        assertThat(memory.get("/schema").get("text")).isEqualTo(schema);
+        assertThat(memory.column("MATCH (f:Fact) RETURN f.text"))
+                .containsExactly("The office opens at nine");
+        assertThat(memory.get("/reviews/" + first).has("undoing")).isFalse();
+    }
+
+    @Test
     void forkOfAStandingBranchLosesAFactThatWasLeftOut() {
         wren.remember("Xena lives in Rome");
         wren.remember("The office opens at nine");

@@ -244,10 +244,11 @@ class ReviewTest {
         assertThat(server.ask(writer, "POST", TOWNS + "/merge", merge).code())
                 .isEqualTo("forbidden");
         JsonNode branches = server.ask(writer, "GET", TOWNS + "/branches", null).json();
-        assertThat(branches.at("/branches/0/may").toString()).isEqualTo("[\"write\",\"merge\"]");
+        assertThat(branches.at("/branches/0/may").toString())
+                .isEqualTo("[\"write\",\"merge\",\"fork\",\"schema\",\"release\"]");
         assertThat(branches.at("/branches/0/ahead").asInt()).isEqualTo(1);
         assertThat(branches.at("/branches/1/protected").asBoolean()).isTrue();
-        assertThat(branches.at("/branches/1/may").toString()).isEqualTo("[\"merge\"]");
+        assertThat(branches.at("/branches/1/may").toString()).isEqualTo("[\"merge\",\"fork\"]");
         assertThat(server.ask(writer, "POST", open() + "/merge", Map.of()).status()).isEqualTo(200);
         branches = server.get(TOWNS + "/branches").json();
         assertThat(branches.at("/branches/0/ahead").asInt()).isZero();
