@@ -2,11 +2,12 @@
 import { Component, type ReactNode, Suspense, lazy, useEffect } from "react";
 import { HedgerowError, NoAnswer } from "hedgerow-client/http";
 import { useConnection } from "./base/connection";
-import { useCaller } from "./base/data";
+import { useCaller, useGraph } from "./base/data";
 import { showGraph } from "./base/live";
 import { Button, Failure, Link, Placeholder } from "./base/parts";
 import { type Place, usePlace } from "./base/place";
 import { Frame, Page } from "./frame";
+import { useReach } from "./operate/places";
 import { Overlays } from "./overlays";
 import { SignIn } from "./signin";
 import { ReviewsView } from "./reviews/list";
@@ -21,10 +22,37 @@ const ImportView = lazy(() => import("./imports/view"));
 const NodeView = lazy(() => import("./views/node"));
 const OperateView = lazy(() => import("./operate/view"));
 const QueryView = lazy(() => import("./query/view"));
+const ReleasesView = lazy(() => import("./versions/releases"));
 const ReviewView = lazy(() => import("./reviews/view"));
 const SchemaView = lazy(() => import("./views/schema"));
 
+function MissingGraph({ graph, error }: { graph: string; error: Error }) {
+    const { administers } = useReach();
+    return (
+        <Page title={graph}>
+            <Failure error={error}>
+                <p>It has been deleted or renamed, or you have no access to it.</p>
+            </Failure>
+            <p className="row ways-out">
+                <Link to={{ view: "graphs" }} className="button">
+                    All graphs
+                </Link>
+                {administers && (
+                    <Link to={{ view: "backups", of: graph }} className="button">
+                        Undelete or restore it
+                    </Link>
+                )}
+            </p>
+        </Page>
+    );
+}
+
 function View({ place }: { place: Place }) {
+    const graph = ("graph" in place && place.graph) || "";
+    const { error } = useGraph(graph, graph !== "");
+    if (error instanceof HedgerowError && error.code === "graph_not_found") {
+        return <MissingGraph graph={graph} error={error} />;
+    }
     switch (place.view) {
         case "graphs":
             return <GraphsView />;
@@ -40,6 +68,7 @@ function View({ place }: { place: Place }) {
         case "tables":
         case "table":
         case "audit":
+        case "backups":
         case "access":
             return <OperateView place={place} />;
         case "graph":
@@ -49,7 +78,9 @@ function View({ place }: { place: Place }) {
         case "history":
             return <HistoryView key={place.graph} graph={place.graph} branch={place.at ?? "main"} />;
         case "reviews":
-            return <ReviewsView key={place.graph} graph={place.graph} />;
+            return <ReviewsView key={place.graph} graph={place.graph} show={place.show} />;
+        case "releases":
+            return <ReleasesView key={place.graph} graph={place.graph} branch={place.at ?? "main"} />;
         case "review":
             return <ReviewView key={`${place.graph} ${place.id}`} graph={place.graph} id={place.id} />;
         case "query":
@@ -58,8 +89,6 @@ function View({ place }: { place: Place }) {
             return <SchemaView key={place.graph} place={place} />;
         case "node":
             return <NodeView key={`${place.graph} ${place.type} ${place.key}`} place={place} />;
-        case "backups":
-        case "releases":
         case "unknown":
             return (
                 <Page title="Not found">

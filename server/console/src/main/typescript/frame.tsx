@@ -11,30 +11,29 @@ import {
     Menu,
     Monitor,
     Moon,
+    Rocket,
     Search,
     Sun,
     SquareTerminal,
     Table2,
     Workflow,
 } from "lucide-react";
-import type { Self } from "hedgerow-client/api";
+import type { Operation, Self } from "hedgerow-client/api";
 import { useConnection } from "./base/connection";
 import { client, useGraphs, useOperations } from "./base/data";
 import { ago } from "./base/format";
-import { Link } from "./base/parts";
+import { Failure, Link } from "./base/parts";
 import { PickerButton } from "./base/picker";
 import { type Place, go } from "./base/place";
 import { type Theme, setTheme, useTheme } from "./base/theme";
 import { Logo } from "./logo";
 import { useServerPlaces } from "./operate/places";
 import { openFind } from "./overlays";
-import { useReviews } from "./reviews/data";
+import { useOpenReviews } from "./reviews/data";
 import { signOut } from "./session";
 
-const OPERATIONS = 20;
-
 function OpenReviews({ graph, current }: { graph: string; current: boolean }) {
-    const open = useReviews(graph, "open").data?.reviews.length ?? 0;
+    const open = useOpenReviews(graph).data?.length ?? 0;
     return (
         <Link to={{ view: "reviews", graph }} aria-current={current ? "page" : undefined}>
             <GitPullRequestArrow />
@@ -48,10 +47,18 @@ const isAt = (place: Place, to: Place): boolean =>
     (to.view === "tables" && place.view === "table") ||
     (to.view === "history" && place.view === "commit");
 
+/** `1 running, 2 waiting` */
+function inFlight(operations: Operation[], hasMore: boolean): string {
+    const running = operations.filter((each) => each.state === "running").length;
+    const waiting = operations.length - running;
+    const more = hasMore ? "+" : "";
+    return [running && `${running}${more} running`, waiting && `${waiting}${more} waiting`].filter(Boolean).join(", ");
+}
+
 /** Where the side bar leads, for the open graph or for the whole database. */
 function Places({ place }: { place: Place }) {
-    const operations = useOperations(OPERATIONS);
-    const running = operations.data?.operations.filter((each) => !each.endedAt).length ?? 0;
+    const { data, hasNextPage } = useOperations("in-flight");
+    const busy = inFlight(data?.pages.flatMap((page) => page.operations) ?? [], hasNextPage);
     const serverPlaces = useServerPlaces();
     const item = (to: Place, icon: ReactNode, text: string, hint = "") => (
         <Link key={to.view} to={to} aria-current={isAt(place, to) ? "page" : undefined}>
@@ -74,19 +81,19 @@ function Places({ place }: { place: Place }) {
                     <OpenReviews graph={graph} current={place.view === "reviews" || place.view === "review"} />
                     {item({ view: "branches", graph }, <GitBranch />, "Branches")}
                     {item({ view: "history", graph }, <History />, "History")}
+                    {item({ view: "releases", graph }, <Rocket />, "Releases")}
                 </>
             )}
             <p>Database</p>
             {item({ view: "graphs" }, <Database />, "Graphs")}
-            {serverPlaces.map(({ view, icon, text }) =>
-                item({ view }, icon, text, view === "operations" && running ? `${running} running` : ""),
-            )}
+            {serverPlaces.map(({ view, icon, text }) => item({ view }, icon, text, view === "operations" ? busy : ""))}
         </>
     );
 }
 
 function GraphPicker({ place, caller }: { place: Place; caller: Self }) {
-    const graphs = useGraphs();
+    const [isSearched, setSearched] = useState(false);
+    const graphs = useGraphs(isSearched);
     const graph = ("graph" in place && place.graph) || null;
     const choices = (graphs.data?.graphs ?? []).map((each) => ({
         id: each.id,
@@ -104,6 +111,7 @@ function GraphPicker({ place, caller }: { place: Place; caller: Self }) {
             label="Open a graph"
             placeholder="Open a graph"
             choices={choices}
+            onText={() => setSearched(true)}
             empty="No graph has this name."
         >
             <Logo />
@@ -123,8 +131,10 @@ const themes: Record<Theme, { next: Theme; icon: ReactNode }> = {
 function Foot({ caller }: { caller: Self }) {
     const { lostAt } = useConnection();
     const theme = useTheme();
+    const [error, setError] = useState<Error | null>(null);
     return (
         <div className="foot">
+            {error && <Failure error={error} place="You are still signed in. " />}
             <span className="avatar" aria-hidden="true">
                 {caller.name.slice(0, 2).toUpperCase()}
             </span>
@@ -150,7 +160,7 @@ function Foot({ caller }: { caller: Self }) {
                 className="icon"
                 title="Sign out"
                 aria-label="Sign out"
-                onClick={() => void signOut()}
+                onClick={() => void signOut().catch(setError)}
             >
                 <LogOut />
             </button>

@@ -425,6 +425,9 @@ await step("only a new fact can be erased, and a fact that has changed again is 
     await page.getByLabel(/Why is it not merged/).fill("Not true");
     await page.getByRole("button", { name: "Reject the changes" }).click();
     await entry("Graz").waitFor();
+    assert.equal(await page.getByLabel(/Why is it not merged/).inputValue(), "Not true");
+    assert.match(await page.locator(".merge-card .failure").innerText(), /nothing was changed\. Read it again\.$/);
+    await page.getByRole("button", { name: "Cancel" }).click();
 
     await page.getByRole("button", { name: "Merge 154 changes" }).click();
     await page.getByRole("heading", { name: "Merged into main" }).waitFor();

@@ -45,11 +45,14 @@ await step("an inner branch is found and deleted, and then a tree", async () => 
     await page.getByLabel("Find a branch").fill("line-50");
     await row("line-500").locator("summary").click();
     await page.getByRole("button", { name: "Delete", exact: true }).click();
-    await page.getByRole("button", { name: "Delete line-500?" }).click();
+    await page.getByRole("dialog", { name: "Delete line-500?" }).getByRole("button", { name: "Delete" }).click();
     await row("line-501").getByText("same as line-499").waitFor();
     await row("line-50").locator("summary").click();
     await page.getByRole("button", { name: "Delete with forks" }).click();
-    await page.getByRole("button", { name: "Delete line-50 and 948 forks?" }).click();
+    await page
+        .getByRole("dialog", { name: "Delete line-50 and 948 forks?" })
+        .getByRole("button", { name: "Delete" })
+        .click();
     await page.getByText("No branch has this name.").waitFor();
 });
 

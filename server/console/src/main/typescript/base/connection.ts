@@ -12,6 +12,7 @@ const RETRY_MS = 1500;
 
 let state: Connection = { lostAt: null, signedOut: false };
 let timer: ReturnType<typeof setTimeout> | undefined;
+let isProbing = false;
 const listeners = new Set<() => void>();
 const returns = new Set<() => void>();
 
@@ -44,22 +45,25 @@ export function lost(): void {
 }
 
 async function probe(): Promise<void> {
-    const answers = await fetch("/readyz").then(
+    isProbing = true;
+    clearTimeout(timer);
+    const isReady = await fetch("/readyz").then(
         (response) => response.ok,
         () => false,
     );
-    if (answers) {
-        answered();
-    } else if (state.lostAt !== null) {
+    isProbing = false;
+    if (isReady) {
+        change({ lostAt: null });
+        returns.forEach((callback) => callback());
+    } else {
         timer = setTimeout(probe, RETRY_MS);
     }
 }
 
+/** Records an answer. A server that starts also answers, so only its readiness ends the loss. */
 export function answered(): void {
-    if (state.lostAt !== null) {
-        clearTimeout(timer);
-        change({ lostAt: null });
-        returns.forEach((callback) => callback());
+    if (state.lostAt !== null && !isProbing) {
+        void probe();
     }
 }
 

@@ -5,8 +5,10 @@ import type {
     BranchTree,
     Commit,
     Graph,
-    StoredQuery,
+    GraphPage,
+    StoredQueryPage,
     OperationPage,
+    Release,
     Schema,
     Self,
     TagPage,
@@ -52,19 +54,56 @@ export const get = <T>(path: string, signal: AbortSignal): Promise<T> => request
 export const useCaller = () =>
     useQuery({ queryKey: ["caller"], queryFn: ({ signal }) => get<Self>("/v1/tokens/self", signal) });
 
-export const useGraphs = () =>
-    useQuery({
-        queryKey: ["graphs"],
-        queryFn: ({ signal }) => get<{ graphs: Graph[]; next?: string }>("/v1/graphs?limit=1000", signal),
+export interface Paged {
+    next?: string;
+}
+
+const PAGE = 50;
+const PAGE_MAX = 1000;
+
+const page = (path: string, limit: number, position: string): string =>
+    `${path}${path.includes("?") ? "&" : "?"}limit=${limit}${after(position)}`;
+
+/** A list that the server sorts and pages. */
+export const usePages = <T extends Paged>(key: string[], path: string) =>
+    useInfiniteQuery({
+        queryKey: key,
+        queryFn: ({ signal, pageParam }) => get<T>(page(path, PAGE, pageParam), signal),
+        initialPageParam: "",
+        getNextPageParam: (last) => last.next,
         refetchInterval: refreshMs,
     });
 
-export const useGraph = (graph: string) =>
+/** All pages of a list, for what searches or counts it. */
+export async function getAll<T extends Paged, E>(path: string, items: (of: T) => E[], signal: AbortSignal) {
+    const all: E[] = [];
+    let position = "";
+    do {
+        const found = await get<T>(page(path, PAGE_MAX, position), signal);
+        all.push(...items(found));
+        position = found.next ?? "";
+    } while (position);
+    return all;
+}
+
+/** @param isWhole false if the first thousand suffice */
+export const useGraphs = (isWhole = true) =>
+    useQuery({
+        queryKey: ["graphs", isWhole],
+        queryFn: async ({ signal }): Promise<{ graphs: Graph[] }> =>
+            isWhole
+                ? { graphs: await getAll("/v1/graphs", (of: GraphPage) => of.graphs, signal) }
+                : get<GraphPage>(page("/v1/graphs", PAGE_MAX, ""), signal),
+        refetchInterval: refreshMs,
+    });
+
+export const useGraph = (graph: string, enabled = true) =>
     useQuery({
         queryKey: ["graph", graph],
         queryFn: ({ signal }) => get<Graph>(graphPath(graph), signal),
         refetchInterval: refreshMs,
         placeholderData: undefined,
+        enabled,
     });
 
 export const useSchema = (graph: string, at?: string, enabled = true) =>
@@ -93,10 +132,28 @@ export const useBranch = (graph: string, name: string) =>
         placeholderData: undefined,
     });
 
+/** Whether the server would let the caller do this with the branch. False until that is known. */
+export const useMay = (graph: string, branch: string, action: Branch["may"][number]): boolean =>
+    useBranch(graph, branch).data?.may.includes(action) ?? false;
+
+export const releasePath = (graph: string, branch: string): string =>
+    `${graphPath(graph)}/release?branch=${encodeURIComponent(branch)}`;
+
+/** What the readers of a branch see. */
+export const useRelease = (graph: string, branch: string) =>
+    useQuery({
+        queryKey: ["release", graph, branch],
+        queryFn: ({ signal }) => get<Release>(releasePath(graph, branch), signal),
+        refetchInterval: refreshMs,
+        placeholderData: undefined,
+    });
+
 export const useTags = (graph: string) =>
     useQuery({
         queryKey: ["tags", graph],
-        queryFn: ({ signal }) => get<TagPage>(`${graphPath(graph)}/tags?limit=1000`, signal),
+        queryFn: async ({ signal }) => ({
+            tags: await getAll(`${graphPath(graph)}/tags`, (of: TagPage) => of.tags, signal),
+        }),
         placeholderData: undefined,
     });
 
@@ -104,8 +161,9 @@ export const useTags = (graph: string) =>
 export const useStoredQueries = (graph: string, enabled = true) =>
     useQuery({
         queryKey: ["queries", graph],
-        queryFn: ({ signal }) =>
-            get<{ queries: StoredQuery[] }>(`${graphPath(graph)}/stored-queries?limit=1000`, signal),
+        queryFn: async ({ signal }) => ({
+            queries: await getAll(`${graphPath(graph)}/stored-queries`, (of: StoredQueryPage) => of.queries, signal),
+        }),
         enabled,
     });
 
@@ -120,21 +178,25 @@ export const useCommits = (graph: string, branch = "main") =>
                 signal,
             ),
         initialPageParam: "",
-        getNextPageParam: (page) => page.next,
+        getNextPageParam: (last) => last.next,
     });
 
 export const after = (position: string): string => (position ? `&after=${encodeURIComponent(position)}` : "");
 
 /** @param state `in-flight`, `ended` or empty for both */
-export const useOperations = (limit: number, state = "", graph = "") =>
-    useQuery({
-        queryKey: ["operations", limit, state, graph],
-        queryFn: ({ signal }) =>
+export const useOperations = (state = "", graph = "") =>
+    useInfiniteQuery({
+        queryKey: ["operations", state, graph],
+        queryFn: ({ signal, pageParam }) =>
             get<OperationPage>(
-                `/v1/operations?limit=${limit}${state && `&state=${state}`}${graph && `&graph=${encodeURIComponent(graph)}`}`,
+                page("/v1/operations", PAGE, pageParam) +
+                    `${state && `&state=${state}`}${graph && `&graph=${encodeURIComponent(graph)}`}`,
                 signal,
             ),
-        refetchInterval: ({ state }) => (state.data?.operations.some((each) => !each.endedAt) ? 500 : refreshMs()),
+        initialPageParam: "",
+        getNextPageParam: (last) => last.next || undefined,
+        refetchInterval: ({ state: { data } }) =>
+            data?.pages.some(({ operations }) => operations.some((each) => !each.endedAt)) ? 500 : refreshMs(),
     });
 
 export interface FoundNode extends Pick<NodeCell, "name" | "elementId"> {

@@ -21,10 +21,10 @@ export const isLive = (): boolean => live;
 
 /** The queries whose result an event changes, by the first part of their key. */
 const affected: Record<string, string[]> = {
-    branch: ["graph", "branches", "commits", "schema", "queries", "reviews", "review"],
+    branch: ["graph", "branches", "commits", "schema", "queries", "reviews", "review", "release"],
     branches: ["branches"],
     review: ["reviews", "review"],
-    operation: ["operations", "operation"],
+    operation: ["operations", "operation", "graph", "release", "backups"],
 };
 
 /** The kinds of events whose queries are being read, and whether another such event has come since. */
@@ -62,6 +62,12 @@ export function listen(client: QueryClient): void {
     }
     worker.port.onmessage = ({ data }: MessageEvent<Message>) => {
         if ("live" in data) {
+            // the stream also ends with its server or its graph, which the page must not show as alive
+            if (live && !data.live) {
+                void client.invalidateQueries({
+                    predicate: ({ queryKey: [name] }) => name === "graph" || name === "operations",
+                });
+            }
             live = data.live;
         } else {
             void changed(data, client);

@@ -39,6 +39,14 @@ export function Button({ primary, small, className, ...rest }: ButtonOptions) {
     return <button type="button" className={names} {...rest} />;
 }
 
+/** Discards the second half of a double click, which was aimed at what was there before. For the capture phase. */
+export function dropSecondClick(event: MouseEvent): void {
+    if (event.detail > 1) {
+        event.preventDefault();
+        event.stopPropagation();
+    }
+}
+
 export type Tone = "good" | "bad" | "warn" | "info" | "plain";
 
 export const Chip = ({ tone = "plain", children, title }: { tone?: Tone; children: ReactNode; title?: string }) => (
@@ -151,7 +159,11 @@ export function Failure({ error, retry, place, children }: FailureOptions) {
     );
 }
 
-/** Shows the state of a request: its data, a placeholder, or the reason why there is none. */
+/** A sign-in or a wait ends these failures, so they say nothing about the data. */
+const isPassing = (error: Error): boolean =>
+    !(error instanceof HedgerowError) || [401, 408, 429].includes(error.status) || error.status > 501;
+
+/** Shows the state of a request: its data, a placeholder, or the reason why there is none, or none any more. */
 export function Loaded<T>({
     of,
     lines,
@@ -161,11 +173,25 @@ export function Loaded<T>({
     lines?: number;
     children: (data: T) => ReactNode;
 }) {
-    if (of.data !== undefined) {
+    if (of.data !== undefined && (!of.error || isPassing(of.error))) {
         return children(of.data);
     }
     return of.error ? <Failure error={of.error} retry={() => void of.refetch()} /> : <Placeholder lines={lines ?? 4} />;
 }
+
+/** The button for the next page of a list. */
+export const More = ({
+    of,
+    children,
+}: {
+    of: { hasNextPage: boolean; isFetchingNextPage: boolean; fetchNextPage: () => unknown };
+    children: ReactNode;
+}) =>
+    of.hasNextPage && (
+        <Button disabled={of.isFetchingNextPage} onClick={() => void of.fetchNextPage()}>
+            {children}
+        </Button>
+    );
 
 /** One of a few exclusive options. */
 export function Segments<T extends string>({

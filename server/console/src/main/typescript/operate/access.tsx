@@ -1,69 +1,53 @@
 /** Access tokens for the REST API and agents, and access keys for the DynamoDB API. */
-import { type ReactNode, useState } from "react";
+import type { ReactNode } from "react";
 import { KeyRound, Trash2 } from "lucide-react";
-import type { AccessKey, Token } from "hedgerow-client/api";
-import { newKey } from "hedgerow-client/http";
-import { client, useCaller } from "../base/data";
-import { Button, CopyButton, Failure, Link, Loaded, Time } from "../base/parts";
-import { request } from "../base/request";
-import { Dialog } from "../dialog";
+import type { AccessKey, KeyPage, Token, TokenPage } from "hedgerow-client/api";
+import { useCaller, usePages } from "../base/data";
+import { moment } from "../base/format";
+import { Chip, CopyButton, Link, Loaded, More, Time } from "../base/parts";
+import { write } from "../base/write";
+import { Choices, Confirm, Field, FormButton, typed, typedList } from "../form";
 import { Page } from "../frame";
-import { type Page as Next, useAction, usePages } from "./data";
-import { usePartsInUse } from "./places";
-import { DataTable, More } from "./table";
+import { usePartsInUse, useReach } from "./places";
+import { DataTable } from "./table";
 import { Grants, Users } from "./users";
 
 const DAY_S = 86_400;
 
-const words = (text: FormDataEntryValue | null): string[] =>
-    String(text ?? "")
-        .split(/[\s,]+/)
-        .filter(Boolean);
+type Credential = Token | AccessKey;
 
-/** Ends the access of a program. It asks first, because the secret cannot be made again. */
-function Revoke({ path, name }: { path: string; name: string }) {
-    const [open, setOpen] = useState(false);
-    const [error, setError] = useState<Error | null>(null);
-    const revoke = async () => {
-        try {
-            await request("DELETE", path, { key: newKey() });
-            await client.invalidateQueries();
-            setOpen(false);
-        } catch (failure) {
-            setError(failure as Error);
-        }
-    };
+/** Ends the access of a program. The secret cannot be made again. */
+function Revoke({ path, of: { id, name, createdAt } }: { path: string; of: Credential }) {
+    const isOwn = useCaller().data?.name === name;
     return (
-        <>
-            <Button small onClick={() => setOpen(true)} aria-label={`Revoke ${name}`}>
-                <Trash2 /> Revoke
-            </Button>
-            {open && (
-                <Dialog label={`Revoke ${name}`} className="form-dialog" onClose={() => setOpen(false)}>
-                    <form
-                        onSubmit={(event) => {
-                            event.preventDefault();
-                            void revoke();
-                        }}
-                    >
-                        <h2>Revoke {name}?</h2>
-                        <p className="muted">The next request with it is rejected. This cannot be undone.</p>
-                        {error && <Failure error={error} />}
-                        <div className="row">
-                            <Button primary type="submit" autoFocus>
-                                Revoke
-                            </Button>
-                            <Button onClick={() => setOpen(false)}>Cancel</Button>
-                        </div>
-                    </form>
-                </Dialog>
+        <Confirm
+            label={
+                <>
+                    <Trash2 /> Revoke
+                </>
+            }
+            name={`Revoke ${name}`}
+            title={`Revoke ${name}?`}
+            submit="Revoke"
+            onSubmit={() => write("DELETE", `${path}/${id}`)}
+        >
+            <p>
+                The next request with <code>{id}</code>, created {moment(createdAt)}, is rejected. This cannot be
+                undone.
+            </p>
+            {isOwn && (
+                <p className="changed">You are signed in as {name}. If it is with this token, your session ends too.</p>
             )}
-        </>
+        </Confirm>
     );
 }
 
-/** A form in a dialog. After its request, the dialog shows the secret once. */
-function Create<T>({
+/**
+ * Creates a credential, and shows its secret once.
+ *
+ * @param secrets the lines to keep, by their meaning
+ */
+function Create<T extends Credential>({
     title,
     path,
     body,
@@ -72,152 +56,142 @@ function Create<T>({
 }: {
     title: string;
     path: string;
-    body: (form: FormData) => unknown;
-    /** The lines to keep, by their meaning. */
-    secrets: (made: T) => Record<string, string>;
+    body: (form: FormData) => object;
+    secrets: (made: T) => Record<string, string | undefined>;
     children: ReactNode;
 }) {
-    const [open, setOpen] = useState(false);
-    const [made, setMade] = useState<T | null>(null);
-    const { busy, error, run } = useAction();
-    const close = () => {
-        setOpen(false);
-        setMade(null);
+    const create = async (form: FormData): Promise<ReactNode> => {
+        const days = typed(form, "days");
+        const validSeconds = days && Number(days) * DAY_S;
+        const made = await write<T>("POST", path, { name: typed(form, "name"), validSeconds, ...body(form) });
+        const lines = Object.entries(secrets(made));
+        // Only the first answer has the secret. After its loss, nobody can use the credential.
+        if (lines.some(([, secret]) => !secret)) {
+            await write("DELETE", `${path}/${made.id}`);
+            throw new Error("The answer with the secret was lost, so that secret was revoked. Create another one.");
+        }
+        return (
+            <>
+                <h2>Keep it safe: it is shown only now</h2>
+                {lines.map(([meaning, secret]) => (
+                    <div key={meaning} className="secret">
+                        <span className="muted">{meaning}</span>
+                        <code>{secret}</code>
+                        <CopyButton text={() => secret!}>Copy</CopyButton>
+                    </div>
+                ))}
+            </>
+        );
     };
     return (
-        <>
-            <Button onClick={() => setOpen(true)}>
-                <KeyRound /> {title}
-            </Button>
-            {open && (
-                <Dialog label={title} className="form-dialog" onClose={close}>
-                    {made === null ? (
-                        <form
-                            onSubmit={(event) => {
-                                event.preventDefault();
-                                void run<T>(path, body(new FormData(event.currentTarget))).then(
-                                    (answer) => answer && setMade(answer),
-                                );
-                            }}
-                        >
-                            <h2>{title}</h2>
-                            {children}
-                            <label htmlFor="days">
-                                Valid for days (empty: until it is revoked; not for a user's token)
-                            </label>
-                            <input id="days" name="days" inputMode="numeric" pattern="[0-9]{1,4}" />
-                            {error && <Failure error={error} />}
-                            <div className="row">
-                                <Button primary type="submit" disabled={busy}>
-                                    Create
-                                </Button>
-                                <Button onClick={close}>Cancel</Button>
-                            </div>
-                        </form>
-                    ) : (
-                        <form method="dialog">
-                            <h2>Keep it safe: it is shown only now</h2>
-                            {Object.entries(secrets(made)).map(([meaning, secret]) => (
-                                <div key={meaning} className="secret">
-                                    <span className="muted">{meaning}</span>
-                                    <code>{secret}</code>
-                                    <CopyButton text={() => secret}>Copy</CopyButton>
-                                </div>
-                            ))}
-                            <Button primary type="submit">
-                                Done
-                            </Button>
-                        </form>
-                    )}
-                </Dialog>
-            )}
-        </>
+        <FormButton
+            label={
+                <>
+                    <KeyRound /> {title}
+                </>
+            }
+            title={title}
+            submit="Create"
+            onSubmit={create}
+        >
+            {children}
+        </FormButton>
     );
 }
 
-const valid = (form: FormData) => (form.get("days") ? { validSeconds: Number(form.get("days")) * DAY_S } : {});
-
-const CreateToken = () => (
-    <Create<Token>
-        title="Create a token"
-        path="/v1/tokens"
-        secrets={({ token = "" }) => ({ Token: token })}
-        body={(form) => ({
-            name: String(form.get("name")).trim(),
-            right: form.get("right"),
-            ...(words(form.get("graphs")).length > 0 ? { graphs: words(form.get("graphs")) } : {}),
-            ...(form.get("branches") ? { branches: String(form.get("branches")).trim() } : {}),
-            ...(form.get("memory") ? { memory: String(form.get("memory")).trim() } : {}),
-            ...(form.get("queries")
-                ? {
-                      queries: String(form.get("queries"))
-                          .split(",")
-                          .map((each) => each.trim()),
-                  }
-                : {}),
-            ...valid(form),
-        })}
-    >
-        <label htmlFor="name">Name, which commits record</label>
-        <input id="name" name="name" required maxLength={100} autoFocus />
-        <fieldset>
-            <legend>Right</legend>
-            {["read", "write", "administer"].map((right) => (
-                <label key={right}>
-                    <input type="radio" name="right" value={right} defaultChecked={right === "read"} />
-                    {right}
-                </label>
-            ))}
-        </fieldset>
-        <label htmlFor="graphs">Graphs, with commas (empty: all)</label>
-        <input id="graphs" name="graphs" />
-        <label htmlFor="branches">
-            Writes only to branches that begin with, for example <code>agent/</code>
-        </label>
-        <input id="branches" name="branches" />
-        <label htmlFor="queries">Only runs these stored queries, with commas (empty: no such limit)</label>
-        <input id="queries" name="queries" />
-        <label htmlFor="memory">Only uses this memory (empty: no such limit)</label>
-        <input id="memory" name="memory" />
-    </Create>
+const Days = ({ required = false }: { required?: boolean }) => (
+    <Field
+        label={required ? "Valid for days, at most 366" : "Valid for days (empty: until it is revoked)"}
+        name="days"
+        inputMode="numeric"
+        pattern="[0-9]{1,4}"
+        required={required}
+    />
 );
+
+function CreateToken() {
+    const isOwned = useCaller().data?.user !== undefined;
+    return (
+        <Create<Token>
+            title="Create a token"
+            path="/v1/tokens"
+            secrets={({ token }) => ({ Token: token })}
+            body={(form) => ({
+                right: form.get("right"),
+                graphs: typedList(form, "graphs"),
+                branches: typed(form, "branches"),
+                memory: typed(form, "memory"),
+                queries: typed(form, "queries")?.split(/\s*,\s*/),
+            })}
+        >
+            <Field label="Name, which commits record" name="name" required maxLength={100} />
+            <Choices label="Right" name="right" values={["read", "write", ...(isOwned ? [] : ["administer"])]} />
+            <Field label="Graphs, with commas (empty: all)" name="graphs" />
+            <Field
+                label={
+                    <>
+                        Writes only to branches that begin with, for example <code>agent/</code>
+                    </>
+                }
+                name="branches"
+            />
+            <Field label="Only runs these stored queries, with commas (empty: no such limit)" name="queries" />
+            <Field label="Only uses this memory (empty: no such limit)" name="memory" />
+            <Days required={isOwned} />
+        </Create>
+    );
+}
 
 const CreateKey = () => (
     <Create<AccessKey>
         title="Create an access key"
         path="/v1/keys"
-        secrets={({ id, secret = "" }) => ({ AWS_ACCESS_KEY_ID: id, AWS_SECRET_ACCESS_KEY: secret })}
-        body={(form) => ({
-            name: String(form.get("name")).trim(),
-            tables: words(form.get("tables")),
-            actions: [form.get("action")],
-            ...valid(form),
-        })}
+        secrets={({ id, secret }) => ({ AWS_ACCESS_KEY_ID: id, AWS_SECRET_ACCESS_KEY: secret })}
+        body={(form) => ({ tables: typedList(form, "tables"), actions: [form.get("action")] })}
     >
-        <label htmlFor="name">Name</label>
-        <input id="name" name="name" required maxLength={100} autoFocus />
-        <label htmlFor="tables">
-            Tables, with commas; <code>*</code> stands for any characters
-        </label>
-        <input id="tables" name="tables" required defaultValue="*" />
-        <fieldset>
-            <legend>Actions</legend>
-            {["read", "write", "admin"].map((action) => (
-                <label key={action}>
-                    <input type="radio" name="action" value={action} defaultChecked={action === "read"} />
-                    {action}
-                </label>
-            ))}
-        </fieldset>
+        <Field label="Name" name="name" required maxLength={100} />
+        <Field label="Tables, with commas; * stands for any characters" name="tables" required defaultValue="*" />
+        <Choices label="Actions" name="action" values={["read", "write", "admin"]} />
+        <Days />
     </Create>
 );
 
-const until = (time: string | undefined) => (time ? <Time of={time} /> : "until it is revoked");
+/** Two credentials can have the same name, as they do during a rotation. */
+const named = ({ name, id }: Credential) => (
+    <>
+        <b>{name}</b>
+        <code className="faint below">{id}</code>
+    </>
+);
+
+const until = ({ expiresAt }: Credential) =>
+    !expiresAt ? (
+        "until it is revoked"
+    ) : Date.parse(expiresAt) > Date.now() ? (
+        <span>
+            ends <Time of={expiresAt} />
+        </span>
+    ) : (
+        <Chip tone="bad">
+            expired <Time of={expiresAt} />
+        </Chip>
+    );
+
+const graphsOf = ({ graphs, name }: Token): string =>
+    graphs ? graphs.join(", ") || "none that exists" : name.includes(" via ") ? "its owner's" : "all";
+
+function branchesOf({ branches, right }: Token): string {
+    if (right === "read" || branches === "" || branches?.includes("*")) {
+        return "none";
+    }
+    return !branches ? "all" : branches.endsWith("$") ? `only ${branches.slice(0, -1)}` : `beginning with ${branches}`;
+}
 
 export function AccessView() {
-    const tokens = usePages<Next & { tokens: Token[] }>(["tokens"], "/v1/tokens");
+    const tokens = usePages<TokenPage>(["tokens"], "/v1/tokens");
     const caller = useCaller().data;
-    const administers = caller?.right === "administer";
+    const { administers } = useReach();
+    const managesTokens = administers || (caller !== undefined && caller.user === caller.name);
     const inUse = usePartsInUse();
     return (
         <Page
@@ -234,43 +208,43 @@ export function AccessView() {
             <h2 className="with-action">
                 Tokens <span className="muted">for the REST API, the console and agents</span>
                 <span className="space" />
-                <CreateToken />
+                {managesTokens && <CreateToken />}
             </h2>
             <Loaded of={tokens}>
                 {({ pages }) => (
                     <DataTable
                         label="Tokens"
-                        head={["Name", "Right", "Graphs", "Branches", "Created", "Valid", ""]}
+                        head={["Name", "Right", "Graphs", "Writes to branches", "Created", "Valid", ""]}
                         rows={pages
                             .flatMap((page) => page.tokens)
                             .map((each) => ({
                                 key: each.id,
                                 cells: [
-                                    <b>{each.name}</b>,
+                                    named(each),
                                     each.queries
                                         ? `${each.right}, only ${each.queries.join(", ") || "no query"}`
                                         : each.memoryOnly
                                           ? `${each.right}, only as a memory${each.scope ? `, scope ${each.scope}` : ""}`
                                           : each.right,
-                                    each.graphs?.join(", ") ?? (each.name.includes(" via ") ? "its owner's" : "all"),
-                                    each.branches ? `${each.branches}*` : "all",
+                                    <span className="wrapped">{graphsOf(each)}</span>,
+                                    branchesOf(each),
                                     <Time of={each.createdAt} />,
-                                    until(each.expiresAt),
-                                    <Revoke path={`/v1/tokens/${each.id}`} name={each.name} />,
+                                    until(each),
+                                    <Revoke path="/v1/tokens" of={each} />,
                                 ],
                             }))}
                     />
                 )}
             </Loaded>
             <More of={tokens}>More tokens</More>
-            {inUse.users && <Users />}
+            {administers && <Users />}
             {administers && inUse.tables && <Keys />}
         </Page>
     );
 }
 
 function Keys() {
-    const keys = usePages<Next & { keys: AccessKey[] }>(["keys"], "/v1/keys");
+    const keys = usePages<KeyPage>(["keys"], "/v1/keys");
     return (
         <>
             <h2 className="with-action">
@@ -291,12 +265,12 @@ function Keys() {
                                 .map((each) => ({
                                     key: each.id,
                                     cells: [
-                                        <b>{each.name}</b>,
+                                        named(each),
                                         each.tables.join(", "),
                                         each.actions.join(", "),
                                         <Time of={each.createdAt} />,
-                                        until(each.expiresAt),
-                                        <Revoke path={`/v1/keys/${each.id}`} name={each.name} />,
+                                        until(each),
+                                        <Revoke path="/v1/keys" of={each} />,
                                     ],
                                 }))}
                         />

@@ -1,11 +1,12 @@
 /** The schedules of a graph, and the webhooks, each with its last operation. */
 import { useQuery } from "@tanstack/react-query";
 import type { Operation, Schedule, Webhook } from "hedgerow-client/api";
+import { useAction } from "../base/action";
 import { get, useCaller } from "../base/data";
 import { count } from "../base/format";
 import { refreshMs } from "../base/live";
-import { Button, Failure, Link } from "../base/parts";
-import { useAction } from "./data";
+import { Button, Link } from "../base/parts";
+import { write } from "../base/write";
 import { DataTable, SilentCells } from "./table";
 
 export const useList = <T,>(path: string, enabled = true) =>
@@ -23,7 +24,7 @@ export const last = (operation: Operation | undefined) =>
 export function Schedules({ graph }: { graph: string }) {
     const path = `/v1/graphs/${encodeURIComponent(graph)}/schedules`;
     const schedules = useList<{ schedules: Schedule[] }>(path)?.schedules ?? [];
-    const { busy, error, run } = useAction();
+    const { busy, status, run } = useAction();
     return (
         schedules.length > 0 && (
             <div className="automation">
@@ -41,14 +42,18 @@ export function Schedules({ graph }: { graph: string }) {
                             <Button
                                 small
                                 disabled={busy}
-                                onClick={() => void run(`${path}/${each.name}/${each.paused ? "resume" : "pause"}`)}
+                                onClick={() =>
+                                    void run(() =>
+                                        write("POST", `${path}/${each.name}/${each.paused ? "resume" : "pause"}`),
+                                    )
+                                }
                             >
                                 {each.paused ? "Resume" : "Pause"}
                             </Button>,
                         ],
                     }))}
                 />
-                {error && <Failure error={error} />}
+                {status}
             </div>
         )
     );
@@ -61,7 +66,7 @@ export function Webhooks({ graph }: { graph: string }) {
         caller?.right === "administer" && !caller.graphs && caller.branches === undefined,
     );
     const webhooks = (found?.webhooks ?? []).filter((each) => !graph || (each.graph ?? graph) === graph);
-    const { busy, error, run } = useAction();
+    const { busy, status, run } = useAction();
     return (
         webhooks.length > 0 && (
             <div className="automation">
@@ -77,13 +82,17 @@ export function Webhooks({ graph }: { graph: string }) {
                             each.events.join(", "),
                             each.graph ?? "all",
                             last(each.lastOperation),
-                            <Button small disabled={busy} onClick={() => void run(`/v1/webhooks/${each.name}/test`)}>
+                            <Button
+                                small
+                                disabled={busy}
+                                onClick={() => void run(() => write("POST", `/v1/webhooks/${each.name}/test`))}
+                            >
                                 Test
                             </Button>,
                         ],
                     }))}
                 />
-                {error && <Failure error={error} />}
+                {status}
             </div>
         )
     );

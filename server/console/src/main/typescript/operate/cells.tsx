@@ -1,11 +1,13 @@
 /** The cells of the fleet with their load, and the graphs that move between them. */
 import { useQuery } from "@tanstack/react-query";
 import type { Cell, Cells } from "hedgerow-client/api";
+import { useAction } from "../base/action";
 import { get } from "../base/data";
 import { count } from "../base/format";
-import { Button, Chip, Failure, Loaded } from "../base/parts";
+import { Button, Chip, Loaded } from "../base/parts";
+import { write } from "../base/write";
 import { last } from "./automation";
-import { bytes, useAction } from "./data";
+import { bytes } from "./data";
 import { DataTable } from "./table";
 
 /** No event announces a heartbeat. */
@@ -27,7 +29,7 @@ const State = ({ of: { state, silent, maintainedUntil, replacementBlocked, write
 
 /** A server that runs alone shows nothing. */
 export function CellsView() {
-    const { busy, error, run } = useAction();
+    const { busy, status, run } = useAction();
     const fleet = useQuery({
         queryKey: ["cells"],
         queryFn: ({ signal }) => get<Cells>("/v1/cells", signal),
@@ -53,7 +55,7 @@ export function CellsView() {
                     <Button
                         small
                         disabled={busy}
-                        onClick={() => void run(`/v1/cells/${cell.name}/${action.toLowerCase()}`)}
+                        onClick={() => void run(() => write("POST", `/v1/cells/${cell.name}/${action.toLowerCase()}`))}
                     >
                         {action}
                     </Button>
@@ -64,7 +66,7 @@ export function CellsView() {
     return (
         <>
             <h2>Cells</h2>
-            {error && <Failure error={error} />}
+            {status}
             <Loaded of={fleet} lines={3}>
                 {({ cells, moves }) => (
                     <>

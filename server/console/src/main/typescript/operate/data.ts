@@ -1,28 +1,8 @@
 /** What the server and its cluster do and have. */
-import { useState } from "react";
-import { useInfiniteQuery, useQuery } from "@tanstack/react-query";
+import { useQuery } from "@tanstack/react-query";
 import type { GraphPage, Json, Operation } from "hedgerow-client/api";
-import { after, client, get } from "../base/data";
-import { refreshMs } from "../base/live";
-import { requestOnce } from "../base/once";
+import { get, usePages } from "../base/data";
 import { request } from "../base/request";
-
-export interface Page {
-    next?: string;
-}
-
-const PAGE = 50;
-
-/** A list that the server sorts and pages. */
-export const usePages = <T extends Page>(key: string[], path: string) =>
-    useInfiniteQuery({
-        queryKey: key,
-        queryFn: ({ signal, pageParam }) =>
-            get<T>(`${path}${path.includes("?") ? "&" : "?"}limit=${PAGE}${after(pageParam)}`, signal),
-        initialPageParam: "",
-        getNextPageParam: (page) => page.next,
-        refetchInterval: refreshMs,
-    });
 
 export type GraphOrder = "attention" | "behind" | "size" | "usage" | "name";
 
@@ -44,26 +24,6 @@ export const useOperation = (id: string | undefined) =>
 /** Reads a table by the DynamoDB API. */
 export const dynamo = <T>(action: string, body: Json, signal: AbortSignal): Promise<T> =>
     request<T>("POST", `/v1/tables/${action}`, { body, signal });
-
-/** Runs an action once at a time, and then reads everything again. */
-export function useAction() {
-    const [error, setError] = useState<Error | null>(null);
-    const [busy, setBusy] = useState(false);
-    const run = async <T>(path: string, body?: unknown): Promise<T | undefined> => {
-        setBusy(true);
-        setError(null);
-        try {
-            return await requestOnce<T>(path, body, () => undefined);
-        } catch (failure) {
-            setError(failure as Error);
-            return undefined;
-        } finally {
-            await client.invalidateQueries();
-            setBusy(false);
-        }
-    };
-    return { busy, error, run };
-}
 
 const UNITS = ["B", "KB", "MB", "GB", "TB", "PB"];
 

@@ -4,16 +4,17 @@ import { useQuery } from "@tanstack/react-query";
 import { Crown } from "lucide-react";
 import type { Group, InstancePage, Member, Range, Replica, VolumePage } from "hedgerow-client/api";
 import { HedgerowError } from "hedgerow-client/http";
-import { get } from "../base/data";
+import { get, usePages } from "../base/data";
 import { count, plural } from "../base/format";
-import { Button, Chip, Failure, Loaded, Time, type Tone } from "../base/parts";
-import { Dialog } from "../dialog";
+import { Button, Chip, Loaded, More, Time, type Tone } from "../base/parts";
+import { write } from "../base/write";
+import { FormDialog } from "../form";
 import { Page } from "../frame";
 import { last } from "./automation";
 import { CellsView } from "./cells";
-import { bytes, useAction, usePages } from "./data";
+import { bytes } from "./data";
 import { ProviderView } from "./provider";
-import { DataTable, More, SilentCells } from "./table";
+import { DataTable, SilentCells } from "./table";
 
 /** A member that does not answer for so long gets a warning. */
 const SILENT_MS = 5000;
@@ -24,32 +25,19 @@ const REFRESH_MS = 2000;
 const tone = (state: string): Tone =>
     (({ ready: "good", attached: "good", lost: "bad", failed: "bad" })[state] as Tone | undefined) ?? "plain";
 
-function Transfer({ member, leader, onClose }: { member: Member; leader: Member | undefined; onClose: () => void }) {
-    const { busy, error, run } = useAction();
-    return (
-        <Dialog label="Change the leader" className="form-dialog" onClose={onClose}>
-            <form
-                onSubmit={(event) => {
-                    event.preventDefault();
-                    void run("/v1/cluster/leader", { member: member.id }).then((done) => done && onClose());
-                }}
-            >
-                <h2>Make {member.address} the leader?</h2>
-                <p className="muted">
-                    {leader ? `${leader.address} first sends it all entries, and then gives up the lead.` : ""} Writes
-                    wait until then, and none is lost.
-                </p>
-                {error && <Failure error={error} />}
-                <div className="row">
-                    <Button primary type="submit" disabled={busy} autoFocus>
-                        {busy ? "Changing …" : "Change the leader"}
-                    </Button>
-                    <Button onClick={onClose}>Cancel</Button>
-                </div>
-            </form>
-        </Dialog>
-    );
-}
+const Transfer = ({ member, leader, onClose }: { member: Member; leader: Member | undefined; onClose: () => void }) => (
+    <FormDialog
+        title={`Make ${member.address} the leader?`}
+        submit="Change the leader"
+        onSubmit={() => write("POST", "/v1/cluster/leader", { member: member.id })}
+        onClose={onClose}
+    >
+        <p className="muted">
+            {leader ? `${leader.address} first sends it all entries, and then gives up the lead.` : ""} Writes wait
+            until then, and none is lost.
+        </p>
+    </FormDialog>
+);
 
 const runsAlone = (error: Error | null): boolean => error instanceof HedgerowError && error.code === "wrong_state";
 

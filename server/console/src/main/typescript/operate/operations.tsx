@@ -1,17 +1,18 @@
 /** What the server does in the background: the time of each step, why an operation waits or failed, and what helps. */
 import { useState } from "react";
+import { useQuery } from "@tanstack/react-query";
 import { CircleStop, RotateCcw } from "lucide-react";
-import type { Operation } from "hedgerow-client/api";
-import { useGraphs, useOperations } from "../base/data";
+import type { Operation, Schema } from "hedgerow-client/api";
+import { useAction } from "../base/action";
+import { get, graphPath, useCaller, useGraphs, useOperations } from "../base/data";
 import { count, milliseconds, plural } from "../base/format";
-import { Button, Chip, Failure, Link, Loaded, Segments, Time, type Tone } from "../base/parts";
+import { Button, Chip, Link, Loaded, More, Segments, Time, type Tone } from "../base/parts";
 import { go } from "../base/place";
+import { write } from "../base/write";
 import { Page } from "../frame";
 import { Schedules, Webhooks } from "./automation";
-import { useAction, useOperation } from "./data";
+import { useOperation } from "./data";
 import { SilentCells } from "./table";
-
-const OPERATIONS = 100;
 
 const tones: Record<Operation["state"], Tone> = {
     waiting: "plain",
@@ -30,10 +31,15 @@ interface Span {
     to: number;
 }
 
-/** The steps of an operation with their times. The first part is the time before its start. */
-function spans({ kind, attached, createdAt, startedAt, endedAt, steps = [], failure }: Operation): Span[] {
+/**
+ * The steps of an operation with their times. The first part is the time before its start.
+ *
+ * @param readAt when the server last described it
+ */
+function spans(operation: Operation, readAt: number): Span[] {
+    const { kind, state, attached, createdAt, startedAt, endedAt, steps = [], failure, progress } = operation;
     const created = Date.parse(createdAt);
-    const end = endedAt ? Date.parse(endedAt) : Date.now();
+    const end = endedAt ? Date.parse(endedAt) : readAt;
     const started = startedAt ? Date.parse(startedAt) : end;
     const all: Span[] = [{ name: "waited", state: "waited", from: created, to: started }];
     let last = started;
@@ -43,15 +49,18 @@ function spans({ kind, attached, createdAt, startedAt, endedAt, steps = [], fail
         all.push({ name: step.name, state: step.state, from, to: last });
     }
     if (attached) {
-        all.push({ name: kind, state: failure ? "failed" : endedAt ? "done" : "running", from: started, to: end });
+        all.push({ name: kind, state: state === "succeeded" ? "done" : state, from: started, to: end });
     } else if (failure && !steps.some((each) => each.name === failure.step)) {
         all.push({ name: failure.step ?? "failed", state: "failed", from: last, to: end });
+    } else if (state === "cancelled" && startedAt) {
+        const isRecorded = steps.some((each) => each.name === progress?.text);
+        all.push({ name: (!isRecorded && progress?.text) || "next step", state, from: last, to: end });
     }
     return all.filter(({ name, from, to }) => name !== "waited" || to > from);
 }
 
-function TimeLine({ operation }: { operation: Operation }) {
-    const all = spans(operation);
+function TimeLine({ operation, readAt }: { operation: Operation; readAt: number }) {
+    const all = spans(operation, readAt);
     const begin = Date.parse(operation.createdAt);
     const length = Math.max(1, ...all.map(({ to }) => to - begin));
     return (
@@ -75,16 +84,51 @@ function TimeLine({ operation }: { operation: Operation }) {
     );
 }
 
+/** A schema changes in one commit, so its versions before and after tell what a cancellation has left. */
+function SchemaLeft({ operation: { id, request, startedAt, endedAt } }: { operation: Operation }) {
+    const { graph, branch } = request as { graph: string; branch: string };
+    const versions = useQuery({
+        queryKey: ["left", id],
+        queryFn: ({ signal }) =>
+            Promise.all(
+                [startedAt, endedAt].map((time) =>
+                    get<Schema>(`${graphPath(graph)}/schema?at=${encodeURIComponent(`${branch}@${time}`)}`, signal),
+                ),
+            ),
+        staleTime: Infinity,
+        placeholderData: undefined,
+    });
+    return (
+        <Loaded of={versions} lines={1}>
+            {([before, after]) => (
+                <p>
+                    {before!.version === after!.version
+                        ? `It changed nothing: ${branch} kept its schema and its values.`
+                        : `${branch} got version ${after!.version} of its schema before the cancellation. Indexes can be incomplete until a retry.`}
+                </p>
+            )}
+        </Loaded>
+    );
+}
+
+/** What a cancelled operation has left. */
+function Left({ operation }: { operation: Operation }) {
+    if (!operation.startedAt) {
+        return <p>It had not begun, so it changed nothing.</p>;
+    }
+    return operation.kind === "apply-schema" ? (
+        <SchemaLeft operation={operation} />
+    ) : (
+        <p>What it had committed stays. The rest was not done.</p>
+    );
+}
+
 /** Each action says what it will do before it does it. */
 function Actions({ operation }: { operation: Operation }) {
-    const { busy, error, run } = useAction();
+    const { busy, status, run } = useAction();
     const path = `/v1/operations/${encodeURIComponent(operation.id)}`;
-    const retry = async () => {
-        const made = await run<Operation>(`${path}/retry`);
-        if (made) {
-            go({ view: "operations", id: made.id });
-        }
-    };
+    const retry = () =>
+        run(async () => go({ view: "operations", id: (await write<Operation>("POST", `${path}/retry`)).id }));
     return (
         <div className="operation-actions">
             {operation.endedAt ? (
@@ -98,20 +142,20 @@ function Actions({ operation }: { operation: Operation }) {
                     </>
                 )
             ) : operation.cancelRequested ? (
-                <span className="muted">It stops at its next step.</span>
+                <span className="muted">It is stopping.</span>
             ) : (
                 <>
-                    <Button small disabled={busy} onClick={() => void run(`${path}/cancel`)}>
+                    <Button small disabled={busy} onClick={() => void run(() => write("POST", `${path}/cancel`))}>
                         <CircleStop /> Cancel
                     </Button>
                     <span className="muted">
                         {operation.state === "running"
-                            ? "stops it at its next step; finished steps stay"
+                            ? "stops it; only what it has committed stays"
                             : "it has not begun, so nothing changes"}
                     </span>
                 </>
             )}
-            {error && <Failure error={error} />}
+            {status}
         </div>
     );
 }
@@ -119,7 +163,8 @@ function Actions({ operation }: { operation: Operation }) {
 /** The result of a change of many graphs. */
 type Report = Record<"changed" | "unchanged" | "failed", number>;
 
-function OperationRow({ operation, open }: { operation: Operation; open: boolean }) {
+function OperationRow({ operation, readAt, open }: { operation: Operation; readAt: number; open: boolean }) {
+    const mayChange = useCaller().data?.right !== "read";
     const { progress, failure, blockedBy = [] } = operation;
     const pattern = (operation.request as { pattern?: string } | undefined)?.pattern;
     const report = pattern === undefined ? undefined : (operation.output as Report | undefined);
@@ -170,8 +215,9 @@ function OperationRow({ operation, open }: { operation: Operation; open: boolean
                     {progress.total ? ` of ${count(progress.total)}` : ""} {progress.unit}
                 </p>
             )}
-            <TimeLine operation={operation} />
-            <Actions operation={operation} />
+            {operation.state === "cancelled" && <Left operation={operation} />}
+            <TimeLine operation={operation} readAt={readAt} />
+            {mayChange && <Actions operation={operation} />}
         </details>
     );
 }
@@ -182,7 +228,8 @@ export function OperationsView({ id }: { id: string | undefined }) {
     const [selected, setSelected] = useState<Selected>("all");
     const [graph, setGraph] = useState("");
     const graphs = useGraphs().data?.graphs ?? [];
-    const operations = useOperations(OPERATIONS, selected === "all" ? "" : selected, graph);
+    const operations = useOperations(selected === "all" ? "" : selected, graph);
+    const all = operations.data?.pages.flatMap((page) => page.operations) ?? [];
     const chosen = useOperation(id);
     return (
         <Page
@@ -219,14 +266,14 @@ export function OperationsView({ id }: { id: string | undefined }) {
                 <Loaded of={chosen} lines={2}>
                     {(operation) => (
                         <div className="list chosen">
-                            <OperationRow operation={operation} open />
+                            <OperationRow operation={operation} readAt={chosen.dataUpdatedAt} open />
                         </div>
                     )}
                 </Loaded>
             )}
-            <SilentCells of={operations.data?.silentCells}>Operations</SilentCells>
+            <SilentCells of={operations.data?.pages.flatMap((page) => page.silentCells ?? [])}>Operations</SilentCells>
             <Loaded of={operations}>
-                {({ operations: all }) =>
+                {() =>
                     all.length === 0 ? (
                         <p className="lead">
                             {selected === "in-flight"
@@ -243,12 +290,18 @@ export function OperationsView({ id }: { id: string | undefined }) {
                             {all
                                 .filter((each) => each.id !== id)
                                 .map((each) => (
-                                    <OperationRow key={each.id} operation={each} open={false} />
+                                    <OperationRow
+                                        key={each.id}
+                                        operation={each}
+                                        readAt={operations.dataUpdatedAt}
+                                        open={false}
+                                    />
                                 ))}
                         </div>
                     )
                 }
             </Loaded>
+            <More of={operations}>Older operations</More>
         </Page>
     );
 }

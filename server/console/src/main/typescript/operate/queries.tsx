@@ -1,14 +1,16 @@
 /** The open transactions, and the queries that took most time on this server, with the plan of each. */
 import { useState } from "react";
-import { useMutation, useQuery } from "@tanstack/react-query";
+import { useQuery } from "@tanstack/react-query";
 import { ChevronRight } from "lucide-react";
-import type { RunningQueries, RunningQuery, SlowQuery } from "hedgerow-client/api";
+import type { RunningQueries, RunningQuery, SlowQueries, SlowQuery } from "hedgerow-client/api";
+import { get, usePages } from "../base/data";
 import { count, milliseconds } from "../base/format";
-import { request } from "../base/request";
-import { Button, Chip, Failure, Link, Loaded, Segments, Time } from "../base/parts";
+import { Chip, Link, Loaded, More, Segments, Time } from "../base/parts";
+import { write } from "../base/write";
+import { Confirm } from "../form";
 import { Page } from "../frame";
-import { type Page as Next, bytes, usePages } from "./data";
-import { DataTable, More } from "./table";
+import { bytes } from "./data";
+import { DataTable } from "./table";
 
 type Order = "total" | "p99" | "count" | "memory";
 
@@ -52,49 +54,54 @@ function state({ cypher, idleMs, waitsFor }: RunningQuery) {
 
 /** The open transactions of all members. It is hidden while there is none. */
 function Running() {
-    const open = useQuery({
-        queryKey: ["running"],
-        queryFn: () => request<RunningQueries>("GET", "/v1/running-queries"),
-        refetchInterval: 2000,
-    });
-    const cancel = useMutation({
-        mutationFn: (id: string) => request("DELETE", `/v1/running-queries/${encodeURIComponent(id)}`),
-        onSettled: () => open.refetch(),
-    });
+    const open =
+        useQuery({
+            queryKey: ["running"],
+            queryFn: ({ signal }) => get<RunningQueries>("/v1/running-queries", signal),
+            refetchInterval: 2000,
+        }).data?.queries ?? [];
     const row = (query: RunningQuery) => ({
         key: query.id,
         cells: [
-            <code>{query.id}</code>,
+            <Confirm
+                label="Cancel"
+                name={`Cancel ${query.id}`}
+                title={`End the transaction of ${query.actor}?`}
+                submit="End it"
+                onSubmit={() => write("DELETE", `/v1/running-queries/${encodeURIComponent(query.id)}`)}
+            >
+                <p>
+                    <code>{query.id}</code> on {query.graph} is rolled back, and loses what it has not committed.
+                </p>
+            </Confirm>,
+            <code className="wrapped">{query.cypher}</code>,
             query.graph,
             query.actor,
             <Time of={query.since} />,
             state(query),
             count(query.locks),
-            <code>{query.cypher}</code>,
-            <Button small disabled={cancel.isPending} onClick={() => cancel.mutate(query.id)}>
-                Cancel
-            </Button>,
+            <code>{query.id}</code>,
         ],
     });
     return (
-        <>
-            {cancel.error && <Failure error={cancel.error} />}
-            {open.data && open.data.queries.length > 0 && (
+        open.length > 0 && (
+            <>
+                <h2>Running queries and open transactions</h2>
                 <DataTable
                     label="Open transactions"
-                    head={["Transaction", "Graph", "Actor", "Since", "State", "Locks", "Query", ""]}
-                    numbers={[5]}
-                    rows={open.data.queries.map(row)}
+                    head={["", "Query", "Graph", "Actor", "Since", "State", "Locks", "Transaction"]}
+                    numbers={[6]}
+                    rows={open.map(row)}
                 />
-            )}
-        </>
+            </>
+        )
     );
 }
 
 export function QueriesView() {
     const [sort, setSort] = useState<Order>("total");
     const [open, setOpen] = useState<string | null>(null);
-    const queries = usePages<Next & { queries: SlowQuery[] }>(["slow", sort], `/v1/slow-queries?sort=${sort}`);
+    const queries = usePages<SlowQueries>(["slow", sort], `/v1/slow-queries?sort=${sort}`);
     const row = (query: SlowQuery) => {
         const key = `${query.graph} ${query.cypher}`;
         return {

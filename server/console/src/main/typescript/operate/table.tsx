@@ -1,6 +1,5 @@
-/** A plain table of records, and the button for its next page. */
+/** A plain table of records. */
 import type { ReactNode } from "react";
-import { Button } from "../base/parts";
 
 export interface Row {
     key: string;
@@ -52,19 +51,6 @@ export const DataTable = ({
         </table>
     </div>
 );
-
-export const More = ({
-    of,
-    children,
-}: {
-    of: { hasNextPage: boolean; isFetchingNextPage: boolean; fetchNextPage: () => unknown };
-    children: ReactNode;
-}) =>
-    of.hasNextPage && (
-        <Button disabled={of.isFetchingNextPage} onClick={() => void of.fetchNextPage()}>
-            {children}
-        </Button>
-    );
 
 /** Says that a list lacks the rows of these cells. */
 export const SilentCells = ({ of = [], children }: { of: Iterable<string> | undefined; children: string }) => {

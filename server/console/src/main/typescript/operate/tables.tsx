@@ -3,11 +3,11 @@ import { type InfiniteData, useInfiniteQuery, useQuery } from "@tanstack/react-q
 import { Table } from "lucide-react";
 import type { Json, Operation } from "hedgerow-client/api";
 import { plural } from "../base/format";
-import { Chip, Command, Link, Loaded } from "../base/parts";
+import { Chip, Command, Link, Loaded, More } from "../base/parts";
 import { Page } from "../frame";
 import { last, useList } from "./automation";
 import { bytes, dynamo } from "./data";
-import { DataTable, More } from "./table";
+import { DataTable } from "./table";
 
 /** A value with the name of its type, such as `{"N": "12"}`. */
 type Attribute = Record<string, Json>;

@@ -1,14 +1,14 @@
-/** The users of the tenant with their policy, the caller's own grants, and the audit log. */
+/** The users of the tenant with their policy, and the caller's own grants. */
 import { useState } from "react";
-import { useInfiniteQuery, useQuery } from "@tanstack/react-query";
-import type { AccessPolicy, AuditPage, Grant, UserPage } from "hedgerow-client/api";
-import { newKey } from "hedgerow-client/http";
-import { after, client, get } from "../base/data";
-import { Button, Failure, Loaded, Time } from "../base/parts";
-import { request } from "../base/request";
-import { Page } from "../frame";
-import { usePages } from "./data";
-import { DataTable, More, SilentCells } from "./table";
+import { useQuery } from "@tanstack/react-query";
+import { UserPlus } from "lucide-react";
+import type { AccessPolicy, Grant, User, UserPage, UserRule } from "hedgerow-client/api";
+import { useAction } from "../base/action";
+import { get, usePages } from "../base/data";
+import { Button, Chip, Loaded, More, Time } from "../base/parts";
+import { write } from "../base/write";
+import { Choices, Confirm, DialogButton, Field, FormButton, FormDialog, typed, typedList } from "../form";
+import { DataTable } from "./table";
 
 export const Grants = ({ of }: { of: Grant[] }) => (
     <>
@@ -33,30 +33,126 @@ export const Grants = ({ of }: { of: Grant[] }) => (
     </>
 );
 
+const ACTIONS = ["read", "write", "schema", "release", "approve", "create", "unmask", "administer"];
+
+const GrantFields = () => (
+    <>
+        <Choices label="May" name="actions" values={ACTIONS} many />
+        <Field label="On the graphs, with commas; * stands for any characters" name="graphs" required />
+        <Field label="Changes only these branches, such as team/* (empty: all)" name="branches" />
+    </>
+);
+
+const rule = (user: string, form: FormData): UserRule => ({
+    user,
+    actions: form.getAll("actions") as string[],
+    graphs: typedList(form, "graphs") ?? [],
+    branches: typedList(form, "branches"),
+});
+
+/** A rule can name only a user who exists. So after a refused grant, the form sends only that again. */
+function NewUser({ onClose }: { onClose: () => void }) {
+    const [isCreated, setCreated] = useState(false);
+    const create = async (form: FormData) => {
+        const name = typed(form, "name") ?? "";
+        if (!isCreated) {
+            await write("POST", "/v1/users", { name, password: form.get("password") });
+            setCreated(true);
+        }
+        await write("POST", "/v1/policy", { addRule: rule(name, form) });
+    };
+    return (
+        <FormDialog
+            title="New user"
+            submit={isCreated ? "Add the grant" : "Create"}
+            onSubmit={create}
+            onClose={onClose}
+        >
+            <Field
+                label="Name, which can never be used again"
+                name="name"
+                required
+                maxLength={64}
+                readOnly={isCreated}
+            />
+            <Field
+                label="Password"
+                name="password"
+                type="password"
+                autoComplete="new-password"
+                required
+                minLength={8}
+                readOnly={isCreated}
+            />
+            <GrantFields />
+            {isCreated && <p role="status">The user is created, and has no grant yet.</p>}
+        </FormDialog>
+    );
+}
+
+function UserActions({ user: { name, disabled } }: { user: User }) {
+    const { busy, status, run } = useAction();
+    const change = () => write("PUT", `/v1/users/${encodeURIComponent(name)}`, { disabled: !disabled });
+    return (
+        <span className="row">
+            <FormButton
+                small
+                label="Grant"
+                name={`Grant to ${name}`}
+                title={`Add a grant for ${name}`}
+                submit="Add the grant"
+                onSubmit={(form) => write("POST", "/v1/policy", { addRule: rule(name, form) })}
+            >
+                <GrantFields />
+            </FormButton>
+            {disabled ? (
+                <Button small aria-label={`Enable ${name}`} disabled={busy} onClick={() => void run(change)}>
+                    Enable
+                </Button>
+            ) : (
+                <Confirm
+                    label="Disable"
+                    name={`Disable ${name}`}
+                    title={`Disable ${name}?`}
+                    submit="Disable"
+                    onSubmit={change}
+                >
+                    <p>
+                        All sessions and tokens of {name} are revoked. They do not return when you enable the user
+                        again.
+                    </p>
+                </Confirm>
+            )}
+            {status}
+        </span>
+    );
+}
+
 export function Users() {
     const users = usePages<UserPage>(["users"], "/v1/users");
     const policy = useQuery({
         queryKey: ["policy"],
         queryFn: ({ signal }) => get<AccessPolicy>("/v1/policy", signal),
     }).data;
-    const [error, setError] = useState<Error | null>(null);
-    const disable = (name: string, disabled: boolean) =>
-        request("PUT", `/v1/users/${name}`, { body: { disabled }, key: newKey() }).then(
-            () => client.invalidateQueries(),
-            setError,
-        );
     return (
         <>
-            <h2>
+            <h2 className="with-action">
                 Users <span className="muted">who sign in with a password or an identity provider</span>
+                <span className="space" />
+                <DialogButton
+                    label={
+                        <>
+                            <UserPlus /> New user
+                        </>
+                    }
+                >
+                    {(onClose) => <NewUser onClose={onClose} />}
+                </DialogButton>
             </h2>
-            {error && <Failure error={error} />}
             <Loaded of={users}>
                 {({ pages }) =>
                     pages[0]!.users.length === 0 ? (
-                        <p className="muted">
-                            There is no user yet. <code>hedgerow auth user create</code> adds one.
-                        </p>
+                        <p className="muted">There is no user yet.</p>
                     ) : (
                         <DataTable
                             label="Users"
@@ -66,17 +162,13 @@ export function Users() {
                                 .map((each) => ({
                                     key: each.id,
                                     cells: [
-                                        <b>{each.name}</b>,
+                                        <>
+                                            <b>{each.name}</b> {each.disabled && <Chip tone="bad">disabled</Chip>}
+                                        </>,
                                         each.issuer ?? "a password",
                                         each.groups.join(", "),
                                         each.signedInAt ? <Time of={each.signedInAt} /> : "never",
-                                        <Button
-                                            small
-                                            aria-label={`${each.disabled ? "Enable" : "Disable"} ${each.name}`}
-                                            onClick={() => void disable(each.name, !each.disabled)}
-                                        >
-                                            {each.disabled ? "Enable" : "Disable"}
-                                        </Button>,
+                                        <UserActions user={each} />,
                                     ],
                                 }))}
                         />
@@ -93,62 +185,5 @@ export function Users() {
                 </>
             )}
         </>
-    );
-}
-
-export function AuditView() {
-    const [filter, setFilter] = useState("");
-    const log = useInfiniteQuery({
-        queryKey: ["audit", filter],
-        queryFn: ({ signal, pageParam }) =>
-            get<AuditPage>(`/v1/audit?newest=true&limit=100${filter}${after(pageParam)}`, signal),
-        initialPageParam: "",
-        getNextPageParam: (page) => (page.more ? page.cursor : undefined),
-    });
-    const only = (field: string, value: string | undefined, text = value) =>
-        value && (
-            <button
-                type="button"
-                className="audit-filter"
-                title="Show only this"
-                onClick={() => setFilter(`&${field}=${encodeURIComponent(value)}`)}
-            >
-                {text}
-            </button>
-        );
-    return (
-        <Page title="Audit log">
-            {filter && <Button onClick={() => setFilter("")}>Show all entries</Button>}
-            <Loaded of={log}>
-                {({ pages }) => (
-                    <>
-                        <SilentCells of={pages.flatMap((page) => page.silentCells ?? [])}>Entries</SilentCells>
-                        <DataTable
-                            label="Audit log"
-                            head={["Time", "Who", "Action", "Outcome", "Graph", "From", "Object"]}
-                            rows={pages
-                                .flatMap((page) => page.entries)
-                                .map((each, index) => ({
-                                    key: String(index),
-                                    cells: [
-                                        <Time of={each.time} />,
-                                        only(
-                                            "user",
-                                            each.user ?? each.client,
-                                            [each.user, each.client].filter(Boolean).join(" via "),
-                                        ) ?? "unknown",
-                                        each.action,
-                                        each.count > 1 ? `${each.outcome}, ${each.count} times` : each.outcome,
-                                        only("graph", each.graph),
-                                        each.address,
-                                        [each.object, each.result].filter(Boolean).join(": "),
-                                    ],
-                                }))}
-                        />
-                    </>
-                )}
-            </Loaded>
-            <More of={log}>Older entries</More>
-        </Page>
     );
 }

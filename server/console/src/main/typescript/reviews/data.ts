@@ -1,14 +1,22 @@
 /** Requests to merge a branch, and what their merge would do. */
 import { useEffect, useRef, useState } from "react";
 import { type InfiniteData, useInfiniteQuery, useQuery } from "@tanstack/react-query";
-import type { ChangeGroup, ChangeGroupPage, Comparison, Diff, Json, Review, ReviewConflict } from "hedgerow-client/api";
+import type {
+    ChangeGroup,
+    ChangeGroupPage,
+    Comparison,
+    Diff,
+    Json,
+    Review,
+    ReviewConflict,
+    ReviewPage,
+} from "hedgerow-client/api";
 import { HedgerowError } from "hedgerow-client/http";
 import { lineGroups } from "hedgerow-client/lines";
-import { after, get, graphPath, useStoredQueries } from "../base/data";
+import { after, get, getAll, graphPath, useStoredQueries } from "../base/data";
 import { refreshMs } from "../base/live";
-import { parse, request, send } from "../base/request";
-
-export type ReviewState = "open" | "changes_requested" | "merged" | "closed";
+import { parse, send } from "../base/request";
+import { write } from "../base/write";
 
 export type Take = "base" | "ours" | "theirs" | "sum";
 
@@ -20,12 +28,21 @@ const ENTRIES = 950;
 export const reviewPath = (graph: string, id = ""): string =>
     `${graphPath(graph)}/reviews${id && `/${encodeURIComponent(id)}`}`;
 
-export const useReviews = (graph: string, state: ReviewState) =>
+/** All reviews that have not ended, the newest first. */
+export const useOpenReviews = (graph: string) =>
     useQuery({
-        queryKey: ["reviews", graph, state],
-        queryFn: ({ signal }) =>
-            get<{ reviews: Review[]; next?: string }>(`${reviewPath(graph)}?state=${state}`, signal),
+        queryKey: ["reviews", graph],
+        queryFn: async ({ signal }) => {
+            const inState = (state: string) =>
+                getAll(`${reviewPath(graph)}?state=${state}`, (of: ReviewPage) => of.reviews, signal);
+            const all = await Promise.all(["open", "changes_requested"].map(inState));
+            // a review can change its state between the two reads
+            return [...new Map(all.flat().map((each) => [each.id, each])).values()].toSorted(
+                (a, b) => Number(b.id) - Number(a.id),
+            );
+        },
         refetchInterval: refreshMs,
+        placeholderData: undefined,
     });
 
 export const useReview = (graph: string, id: string) =>
@@ -172,6 +189,6 @@ export const decide = (
     { conflict }: ReviewConflict,
     chosen: { take: string } | { value: Json },
 ) =>
-    request("PUT", `${reviewPath(graph, id)}/resolutions`, {
-        body: { resolutions: [{ conflict: conflict.id, digest: conflict.digest, ...chosen }] },
+    write("PUT", `${reviewPath(graph, id)}/resolutions`, {
+        resolutions: [{ conflict: conflict.id, digest: conflict.digest, ...chosen }],
     });

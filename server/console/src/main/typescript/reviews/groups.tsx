@@ -1,5 +1,5 @@
 /** The changes of a review in groups, of which a reviewer can leave some out. */
-import { type FormEvent, useEffect, useState } from "react";
+import { useEffect, useState } from "react";
 import type {
     Change,
     ChangeGroup,
@@ -9,11 +9,12 @@ import type {
     Review,
     ReviewEntry,
 } from "hedgerow-client/api";
-import { newKey } from "hedgerow-client/http";
 import { count, plural } from "../base/format";
 import { Button, Failure } from "../base/parts";
 import { request } from "../base/request";
+import { write } from "../base/write";
 import { Dialog } from "../dialog";
+import { Field, FormDialog, STAY } from "../form";
 import { ColumnSummaries } from "./columns";
 import { CHANGES, type Seen, changesPath, isStale, reviewPath, useGroupRows } from "./data";
 import { Entries, EntryTexts } from "./entries";
@@ -171,11 +172,9 @@ function LeaveOutDialog({
 }) {
     const [ids, setIds] = useState([chosen.id]);
     const [warning, setWarning] = useState<LeaveOutResult | null>(null);
-    const [error, setError] = useState<Error | null>(null);
+    const [isOutdated, setOutdated] = useState(false);
     const { what, entry, isHalfOfMove } = chosen;
-    const send = async (event: FormEvent<HTMLFormElement>) => {
-        event.preventDefault();
-        const form = new FormData(event.currentTarget, (event.nativeEvent as SubmitEvent).submitter);
+    const send = async (form: FormData) => {
         const [reason, erase] = [form.get("reason"), form.has("erase")];
         const added = form.getAll("also") as string[];
         // Added rows can have dependents and counterparts that the reviewer has not seen yet.
@@ -189,23 +188,23 @@ function LeaveOutDialog({
             splitMoves: isConfirmed,
         };
         const path = `${reviewPath(seen.graph, seen.review)}/leave-out`;
-        const result = await request<LeaveOutResult>("POST", path, { body, key: newKey() });
+        const result = await write<LeaveOutResult>("POST", path, body).catch((error: unknown) => {
+            if (isStale(error)) {
+                setOutdated(true);
+                onCommitted();
+            }
+            throw error;
+        });
         if (result.commit) {
             onClose();
-            onCommitted();
-        } else {
-            setIds(body.ids);
-            setWarning(result);
+            return onCommitted();
         }
-    };
-    const fail = (failure: Error) => {
-        setError(failure);
-        if (isStale(failure)) {
-            onCommitted();
-        }
+        setIds(body.ids);
+        setWarning(result);
+        return STAY;
     };
     // a second attempt would be about a text that the dialog does not show
-    if (isStale(error)) {
+    if (isOutdated) {
         return (
             <Dialog label="Leave out" className="form-dialog" onClose={onClose}>
                 <form method="dialog">
@@ -221,40 +220,11 @@ function LeaveOutDialog({
         );
     }
     return (
-        <Dialog label="Leave out" className="form-dialog" onClose={onClose}>
-            <form onSubmit={(event) => void send(event).catch(fail)}>
-                <h2>Leave out {entry ? "this change" : what}</h2>
-                {entry && (
-                    <div className="chosen-entry">
-                        <EntryTexts of={entry} />
-                    </div>
-                )}
-                <label htmlFor="leave-out-reason">Why? {author} reads this.</label>
-                <input id="leave-out-reason" name="reason" maxLength={2000} autoFocus />
-                {warning && warning.dependents > 0 && (
-                    <div role="alert">
-                        <p>
-                            {isHalfOfMove && "This is half of a move. "}
-                            {plural(warning.dependents, "other change")} will be left out with it:
-                        </p>
-                        <Outlines of={warning.changes} total={warning.dependents} />
-                    </div>
-                )}
-                {warning && warning.counterpartCount > 0 && (
-                    <div role="alert">
-                        <p>
-                            This may be half of a moved relationship, so a node could end up with both relationships or
-                            neither. Select any of these to leave them out too:
-                        </p>
-                        <Outlines of={warning.counterparts} total={warning.counterpartCount} selectable />
-                    </div>
-                )}
-                {entry?.kind === "fact" && <p className="muted">{consequence(entry, author)}</p>}
-                {error && <Failure error={error} />}
-                <div className="row">
-                    <Button primary type="submit">
-                        {warning && warning.rows > 1 ? `Leave out all ${count(warning.rows)}` : "Leave out"}
-                    </Button>
+        <FormDialog
+            title={`Leave out ${entry ? "this change" : what}`}
+            submit={warning && warning.rows > 1 ? `Leave out all ${count(warning.rows)}` : "Leave out"}
+            buttons={
+                <>
                     {isHalfOfMove && warning?.dependents === 1 && (
                         <Button type="submit" name="half">
                             Only this half
@@ -265,10 +235,37 @@ function LeaveOutDialog({
                             Leave out and erase
                         </Button>
                     )}
-                    <Button onClick={onClose}>Cancel</Button>
+                </>
+            }
+            onSubmit={send}
+            onClose={onClose}
+        >
+            {entry && (
+                <div className="chosen-entry">
+                    <EntryTexts of={entry} />
                 </div>
-            </form>
-        </Dialog>
+            )}
+            <Field label={`Why? ${author} reads this.`} name="reason" maxLength={2000} />
+            {warning && warning.dependents > 0 && (
+                <div role="alert">
+                    <p>
+                        {isHalfOfMove && "This is half of a move. "}
+                        {plural(warning.dependents, "other change")} will be left out with it:
+                    </p>
+                    <Outlines of={warning.changes} total={warning.dependents} />
+                </div>
+            )}
+            {warning && warning.counterpartCount > 0 && (
+                <div role="alert">
+                    <p>
+                        This may be half of a moved relationship, so a node could end up with both relationships or
+                        neither. Select any of these to leave them out too:
+                    </p>
+                    <Outlines of={warning.counterparts} total={warning.counterpartCount} selectable />
+                </div>
+            )}
+            {entry?.kind === "fact" && <p className="muted">{consequence(entry, author)}</p>}
+        </FormDialog>
     );
 }
 

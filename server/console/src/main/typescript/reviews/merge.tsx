@@ -2,13 +2,13 @@
 import { type ReactNode, useState } from "react";
 import { Bot, CircleAlert, CircleCheck, CircleDot, CircleX, GitMerge, Undo2 } from "lucide-react";
 import type { Approvals, Review, ReviewEffect } from "hedgerow-client/api";
+import { useAction } from "../base/action";
 import { useCaller } from "../base/data";
 import { plural, short } from "../base/format";
-import { Button, Link, Time } from "../base/parts";
+import { Button, Link, Time, dropSecondClick } from "../base/parts";
 import { go } from "../base/place";
-import { requestOnce } from "../base/once";
-import { useAction } from "./action";
-import { isStale, reviewPath, useReviews } from "./data";
+import { write } from "../base/write";
+import { isStale, reviewPath, useOpenReviews } from "./data";
 
 function Gate({
     tone,
@@ -228,11 +228,22 @@ export function MergeCard({
     const reasons = new Set([mergeRefusal, offersApproval && approveRefusal, refusals.resolve, refusals.close]);
     const unless = (refusal: string | undefined) => ({ disabled: action.busy || !!refusal, title: refusal });
     const path = reviewPath(graph, review.id);
+    const seen = { ifFrom: effect.fromCommit, ifResolutions: effect.resolutions };
     const merge = () =>
-        action.run((onLost) => {
-            const seen = { ifFrom: effect.fromCommit, ifResolutions: effect.resolutions };
-            const body = { ...seen, ...(needsReason ? { reason } : {}) };
-            return requestOnce(`${path}/merge`, body, onLost);
+        action.run(() => write("POST", `${path}/merge`, { ...seen, ...(needsReason ? { reason } : {}) }));
+    const send = (text: string) =>
+        action.run(async () => {
+            const body =
+                answer === "request-changes"
+                    ? { message: text, ifFrom: effect.fromCommit, ifInto: effect.intoCommit }
+                    : { reason: text, ifFrom: review.standing ? effect.fromCommit : undefined };
+            await write("POST", `${path}/${answer}`, body).catch((error: unknown) => {
+                if (isStale(error)) {
+                    onStale();
+                }
+                throw error;
+            });
+            setAnswer(null);
         });
     return (
         <section className="card merge-card">
@@ -274,22 +285,14 @@ export function MergeCard({
                 </label>
             )}
             {answer === null ? (
-                <div className="merge-actions">
+                <div className="merge-actions" onClickCapture={dropSecondClick}>
                     <Button primary {...unless(mergeRefusal)} onClick={() => void merge()}>
                         {action.busy ? "Working …" : mergeText(effect, changes)}
                     </Button>
                     {offersApproval && (
                         <Button
                             {...unless(approveRefusal)}
-                            onClick={() =>
-                                void action.run((onLost) =>
-                                    requestOnce(
-                                        `${path}/approve`,
-                                        { ifFrom: effect.fromCommit, ifResolutions: effect.resolutions },
-                                        onLost,
-                                    ),
-                                )
-                            }
+                            onClick={() => void action.run(() => write("POST", `${path}/approve`, seen))}
                         >
                             Approve
                         </Button>
@@ -315,26 +318,7 @@ export function MergeCard({
                     author={review.author}
                     busy={action.busy}
                     onCancel={() => setAnswer(null)}
-                    onSend={(text) =>
-                        void action.run((onLost) =>
-                            requestOnce(
-                                `${path}/${answer}`,
-                                answer === "request-changes"
-                                    ? { message: text, ifFrom: effect.fromCommit, ifInto: effect.intoCommit }
-                                    : { reason: text, ifFrom: review.standing ? effect.fromCommit : undefined },
-                                onLost,
-                            ).then(
-                                () => setAnswer(null),
-                                (error: Error) => {
-                                    if (isStale(error)) {
-                                        setAnswer(null);
-                                        onStale();
-                                    }
-                                    throw error;
-                                },
-                            ),
-                        )
-                    }
+                    onSend={(text) => void send(text)}
                 />
             )}
             {action.status}
@@ -360,12 +344,13 @@ export function NoEffectCard({ review }: { review: Review }) {
 export function EndCard({ graph, review }: { graph: string; review: Review }) {
     const action = useAction();
     const undo = () =>
-        action.run(async (onLost) => {
-            const opened = await requestOnce<Review>(`${reviewPath(graph, review.id)}/undo`, undefined, onLost);
+        action.run(async () => {
+            const opened = await write<Review>("POST", `${reviewPath(graph, review.id)}/undo`);
             go({ view: "review", graph, id: opened.id });
         });
     const merged = review.state === "merged";
-    const waiting = useReviews(graph, "open").data?.reviews.filter((each) => each.standing && each.id !== review.id);
+    const open = useOpenReviews(graph).data;
+    const waiting = open?.filter((each) => each.standing && each.state === "open" && each.id !== review.id);
     const next = review.standing && (waiting?.find((each) => each.from === review.from) ?? waiting?.at(-1));
     return (
         <section className="card merge-card">
@@ -393,20 +378,28 @@ export function EndCard({ graph, review }: { graph: string; review: Review }) {
                 )}
             </Gate>
             {review.approvals && <ApprovalGate {...review.approvals} />}
-            {review.merged && (
-                <div className="merge-actions">
-                    <Button
-                        disabled={action.busy || !!review.refusals?.undo}
-                        onClick={() => void undo()}
-                        title="Opens a review that reverts to the state before"
-                    >
-                        <Undo2 /> Undo
-                    </Button>
-                    {review.refusals?.undo && <p className="refusal">{review.refusals.undo}</p>}
+            {review.undoing ? (
+                <div className="merge-actions" onClickCapture={dropSecondClick}>
+                    <Link className="button" to={{ view: "review", graph, id: review.undoing }}>
+                        <Undo2 /> Open the undo, #{review.undoing}
+                    </Link>
                 </div>
+            ) : (
+                review.merged && (
+                    <div className="merge-actions" onClickCapture={dropSecondClick}>
+                        <Button
+                            disabled={action.busy || !!review.refusals?.undo}
+                            onClick={() => void undo()}
+                            title="Opens a review that reverts to the state before"
+                        >
+                            <Undo2 /> Undo
+                        </Button>
+                        {review.refusals?.undo && <p className="refusal">{review.refusals.undo}</p>}
+                    </div>
+                )
             )}
             {next && (
-                <div className="merge-actions">
+                <div className="merge-actions" onClickCapture={dropSecondClick}>
                     <Link className="button primary" to={{ view: "review", graph, id: next.id }}>
                         Next review: #{next.id}
                     </Link>

@@ -3,7 +3,7 @@ import type { Branch, Self } from "hedgerow-client/api";
 import { newKey } from "hedgerow-client/http";
 import { branchPath, client, graphPath } from "../base/data";
 import { go } from "../base/place";
-import { request } from "../base/request";
+import { write } from "../base/write";
 import { reviewPath } from "./data";
 
 /** Whether the caller changes the branch only by reviews. */
@@ -14,7 +14,7 @@ export async function newBranch(graph: string, from: string, kind: string): Prom
     // a token for some branches says how their names begin
     const prefix = client.getQueryData<Self>(["caller"])?.branches ?? "";
     const name = `${prefix}${kind}-${newKey().slice(0, 6)}`;
-    await request("POST", `${graphPath(graph)}/branches`, { body: { name, from }, key: newKey() });
+    await write("POST", `${graphPath(graph)}/branches`, { name, from });
     return name;
 }
 
@@ -22,25 +22,22 @@ export async function newBranch(graph: string, from: string, kind: string): Prom
  * Opens the review of a change.
  *
  * @param kind begins the name of the new branch
- * @param write changes the new branch; if it fails, the branch is deleted
+ * @param change changes the new branch; if it fails, the branch is deleted
  */
 export async function propose(
     graph: string,
     into: string,
     kind: string,
     message: string,
-    write: (branch: string) => Promise<unknown>,
+    change: (branch: string) => Promise<unknown>,
 ): Promise<void> {
     const from = await newBranch(graph, into, kind);
     try {
-        await write(from);
+        await change(from);
     } catch (failure) {
-        await request("DELETE", branchPath(graph, from));
+        await write("DELETE", branchPath(graph, from));
         throw failure;
     }
-    const { id } = await request<{ id: string }>("POST", reviewPath(graph), {
-        body: { from, into, message },
-        key: newKey(),
-    });
+    const { id } = await write<{ id: string }>("POST", reviewPath(graph), { from, into, message });
     go({ view: "review", graph, id });
 }

@@ -2,8 +2,8 @@
 import type { ReactNode } from "react";
 import { flushSync } from "react-dom";
 import { HedgerowError } from "hedgerow-client/http";
+import { useAction } from "../base/action";
 import { Button, Failure } from "../base/parts";
-import { useAction } from "./action";
 import { newBranch } from "./propose";
 
 type Options = { graph: string; branch: string; error: Error; place?: ReactNode; onBranch: (branch: string) => void };

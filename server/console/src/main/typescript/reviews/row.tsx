@@ -23,6 +23,8 @@ const LINES = 12;
 export interface RowOptions {
     graph: string;
     from: string;
+    /** The view that still has the deleted rows. Default: main. */
+    removedAt?: string;
     schema: Schema;
     mayWrite: boolean;
     onCommitted: () => void;
@@ -213,10 +215,16 @@ export function Field({ change, field, options }: { change: Change; field: Chang
 export const isQuery = (change: Change): boolean => change.type === "_Query";
 
 /** The node of a row, or the ends of its relationship. */
-export function Subject({ change, options: { graph, from, schema, draw } }: { change: Change; options: RowOptions }) {
+export function Subject({
+    change,
+    options: { graph, from, removedAt = "main", schema, draw },
+}: {
+    change: Change;
+    options: RowOptions;
+}) {
     const [first, second] = change.view.nodes as [Caption, Caption?];
     if (!second) {
-        const at = change.op === "delete" ? "main" : from;
+        const at = change.op === "delete" ? removedAt : from;
         return (
             <Link data-row to={{ view: "node", graph, type: change.type!, key: keyText(change.key ?? null), at }}>
                 <TypeName hue={hue(schema, change.type!)}>

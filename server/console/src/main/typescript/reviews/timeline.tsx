@@ -1,11 +1,12 @@
 /** The events of a review, and the form that adds a comment. */
 import { useState } from "react";
 import type { ChangeQuote, Review, ReviewEvent } from "hedgerow-client/api";
+import { useAction } from "../base/action";
 import { useCaller } from "../base/data";
 import { plural } from "../base/format";
 import { Button, Link, Time } from "../base/parts";
-import { requestOnce } from "../base/once";
-import { useAction } from "./action";
+import { write } from "../base/write";
+import { Confirm } from "../form";
 import { reviewPath } from "./data";
 import { Ends, Sign, Value } from "./row";
 import { Text, escaped } from "./text";
@@ -50,25 +51,19 @@ interface Context {
     onSince?: ((event: number) => void) | undefined;
 }
 
-function Redact({ review, event }: { review: Review; event: ReviewEvent }) {
-    const action = useAction(["review"]);
-    const [isAsked, setAsked] = useState(false);
-    const path = `${reviewPath(review.graph, review.id)}/redact`;
-    const redact = () => action.run((onLost) => requestOnce(path, { comment: event.id }, onLost));
-    return (
-        <>
-            <button type="button" className="muted" onClick={() => setAsked(!isAsked)}>
-                {isAsked ? "Keep the text" : "Redact"}
-            </button>
-            {isAsked && (
-                <Button small className="removed" disabled={action.busy} onClick={() => void redact()}>
-                    Remove it permanently
-                </Button>
-            )}
-            {action.status}
-        </>
-    );
-}
+const Redact = ({ review, event }: { review: Review; event: ReviewEvent }) => (
+    <Confirm
+        label="Redact"
+        title={`Redact the text of ${event.actor}?`}
+        submit="Remove it permanently"
+        onSubmit={() => write("POST", `${reviewPath(review.graph, review.id)}/redact`, { comment: event.id })}
+    >
+        <p>Nobody can read this afterwards:</p>
+        <p className="event-text">
+            <Text of={escaped(event.text ?? `${review.title}\n${review.description}`.trim())} />
+        </p>
+    </Confirm>
+);
 
 export const Quote = ({ of: { op, label, nodes, fields, unlistedFields } }: { of: ChangeQuote }) => (
     <blockquote>
@@ -141,16 +136,16 @@ export function CommentForm({ review, seen, topic, onClose }: Context & { topic?
     const action = useAction(["review"]);
     const [message, setMessage] = useState("");
     const isAuthor = useCaller().data?.name === review.author;
-    const send = (post: (onLost: () => void) => Promise<unknown>) =>
-        void action.run(async (onLost) => {
-            await post(onLost);
+    const send = (post: () => Promise<unknown>) =>
+        void action.run(async () => {
+            await post();
             setMessage("");
             onClose?.();
         });
-    const resubmit = (onLost: () => void) => requestOnce(reviewPath(graph), { from, into, message }, onLost);
-    const comment = (onLost: () => void) => {
+    const resubmit = () => write("POST", reviewPath(graph), { from, into, message });
+    const comment = () => {
         const body = { message, change: topic?.id, ifFrom: seen?.fromCommit, ifInto: seen?.intoCommit || undefined };
-        return requestOnce(`${reviewPath(graph, id)}/comments`, body, onLost);
+        return write("POST", `${reviewPath(graph, id)}/comments`, body);
     };
     return (
         <form

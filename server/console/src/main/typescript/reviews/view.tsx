@@ -2,12 +2,12 @@
 import { useState } from "react";
 import { ArrowRight, Bot, GitBranch, RefreshCw, SquareTerminal } from "lucide-react";
 import type { ChangeGroup, Commit, Review, ReviewEffect, Schema } from "hedgerow-client/api";
+import { useAction } from "../base/action";
 import { client, useBranch, useCommits, useSchema } from "../base/data";
 import { count, plural, totals } from "../base/format";
-import { Button, Chip, CopyButton, Link, Loaded, Placeholder, Time } from "../base/parts";
-import { requestOnce } from "../base/once";
+import { Button, Chip, CopyButton, Link, Loaded, More, Placeholder, Time } from "../base/parts";
+import { write } from "../base/write";
 import { Bar } from "../frame";
-import { useAction } from "./action";
 import { ChangeSection } from "./changes";
 import { ConflictSection } from "./conflicts";
 import { decide, type Seen, hasEntries, reviewPath, useComparisons, useConflicts, useGroups, useReview } from "./data";
@@ -106,8 +106,7 @@ function Heading({ review }: { review: Review }) {
 function NewerFacts({ review, onAdded }: { review: Review; onAdded: () => Promise<void> }) {
     const { graph, id, author, newerFacts, refusals } = review;
     const action = useAction(["review"]);
-    const add = () =>
-        action.run((onLost) => requestOnce(`${reviewPath(graph, id)}/update`, undefined, onLost).then(onAdded));
+    const add = () => action.run(() => write("POST", `${reviewPath(graph, id)}/update`).then(onAdded));
     return (
         newerFacts !== undefined && (
             <div className="moved" role="status">
@@ -164,16 +163,6 @@ function SinceSwitch({
         </div>
     );
 }
-
-const more = (
-    page: { hasNextPage: boolean; isFetchingNextPage: boolean; fetchNextPage: () => unknown },
-    text: string,
-) =>
-    page.hasNextPage && (
-        <Button disabled={page.isFetchingNextPage} onClick={() => void page.fetchNextPage()}>
-            {text}
-        </Button>
-    );
 
 /** In a memory, these rows come and go with the facts. */
 const impliedBy = (groups: ChangeGroup[]): string[] => (hasEntries(groups) ? ["ABOUT", "Entity"] : []);
@@ -311,7 +300,7 @@ function OpenReview({
                         onCommitted={() => void commit()}
                         conflicts={conflicts.data.pages.flatMap((page) => page.conflicts)}
                         total={conflicts.data.pages[0]!.total}
-                        more={more(conflicts, "More conflicts")}
+                        more={<More of={conflicts}>More conflicts</More>}
                     />
                 )}
                 {seen.stale && <StaleSection of={seen.stale} into={review.into} />}
@@ -320,8 +309,8 @@ function OpenReview({
                     {({ pages }) => (
                         <ChangeSection
                             graph={graph}
-
                             from={review.from}
+                            removedAt={seen.intoCommit}
                             schema={schema}
                             mayWrite={!review.refusals?.resubmit && !review.standing && !since && !effect.masked}
                             onCommitted={() => void commit()}
@@ -343,7 +332,7 @@ function OpenReview({
                             )}
                             type={type}
                             setType={setType}
-                            more={more(changes, "More changes")}
+                            more={<More of={changes}>More changes</More>}
                         />
                     )}
                 </Loaded>
@@ -387,6 +376,7 @@ function EndedChanges({ graph, review, schema }: { graph: string; review: Review
                 <ChangeSection
                     {...{ graph, schema, type, setType }}
                     from={fromCommit}
+                    removedAt={pages[0]!.intoCommit}
                     empty={groups[0]?.kind === "unavailable" ? "" : "It changed no rows."}
                     mayWrite={false}
                     onCommitted={() => undefined}
@@ -400,7 +390,7 @@ function EndedChanges({ graph, review, schema }: { graph: string; review: Review
                             selectionRefusal={pages[0]!.selectionRefusal}
                         />
                     )}
-                    more={more(changes, "More changes")}
+                    more={<More of={changes}>More changes</More>}
                 />
             )}
         </Loaded>
@@ -421,9 +411,22 @@ function useLastEffect(review: Review | undefined): ReviewEffect | undefined {
     return review?.effect ?? last;
 }
 
+/** The branch of an ended review can be gone, or be another one with its name. */
+function QueryLink({ review }: { review: Review }) {
+    const at = isOpen(review) ? review.from : review.merged;
+    return (
+        at && (
+            <Link className="button" to={{ view: "query", graph: review.graph, at }}>
+                <SquareTerminal /> {isOpen(review) ? "Query this branch" : "Query the merge"}
+            </Link>
+        )
+    );
+}
+
 export default function ReviewView({ graph, id }: { graph: string; id: string }) {
     const review = useReview(graph, id);
     const effect = useLastEffect(review.data);
+    const state = review.data?.state;
     const schema = useSchema(
         graph,
         review.data && isOpen(review.data) ? review.data.from : undefined,
@@ -437,15 +440,14 @@ export default function ReviewView({ graph, id }: { graph: string; id: string })
                         <CopyButton small={false} text={() => location.href}>
                             Copy link
                         </CopyButton>
-                        {review.data && (
-                            <Link className="button" to={{ view: "query", graph, at: review.data.from }}>
-                                <SquareTerminal /> Query this branch
-                            </Link>
-                        )}
+                        {review.data && <QueryLink review={review.data} />}
                     </>
                 }
             >
-                <Link to={{ view: "reviews", graph }} className="muted">
+                <Link
+                    to={{ view: "reviews", graph, show: state === "merged" || state === "closed" ? state : undefined }}
+                    className="muted"
+                >
                     Reviews
                 </Link>
                 <span className="faint">/</span>

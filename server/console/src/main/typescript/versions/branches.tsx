@@ -1,5 +1,5 @@
 /** The branches of a graph as a tree, with what each has that its parent lacks. */
-import { type CSSProperties, type FormEvent, useState } from "react";
+import { type CSSProperties, useState } from "react";
 import { useQuery } from "@tanstack/react-query";
 import {
     ArrowDown,
@@ -9,23 +9,22 @@ import {
     GitPullRequestArrow,
     History,
     Lock,
-    LockOpen,
     Plus,
     SquareTerminal,
     Table2,
-    Trash2,
 } from "lucide-react";
 import type { Branch, Review, TreeEntry } from "hedgerow-client/api";
-import { newKey } from "hedgerow-client/http";
-import { branchPath, client, get, graphPath, useBranches, useCaller } from "../base/data";
+import { branchPath, get, graphPath, useBranch, useBranches, useCaller, useMay } from "../base/data";
 import { dayAndTime, count, plural } from "../base/format";
-import { Button, Chip, Failure, Link, Loaded, Time } from "../base/parts";
-import { go } from "../base/place";
-import { request } from "../base/request";
-import { Dialog } from "../dialog";
+import { Button, Chip, Link, Loaded, Time } from "../base/parts";
+import { write } from "../base/write";
+import { DialogButton, Field, FormButton, typed } from "../form";
 import { Page } from "../frame";
-import { reviewPath, useReviews } from "../reviews/data";
+import { useOpenReviews } from "../reviews/data";
+import { ReviewForm } from "../reviews/list";
+import { COUNTED, DeleteButtons } from "./deletion";
 import { Difference } from "./difference";
+import { ProtectionButtons } from "./protection";
 import { Rules } from "./rules";
 import { TagList } from "./tags";
 
@@ -40,35 +39,13 @@ interface BranchOptions {
     reviews: Review[];
 }
 
-/** Asks before it deletes. */
-function DeleteButton({ label, question, run }: { label: string; question: string; run: () => void }) {
-    const [leaving, setLeaving] = useState(false);
-    return (
-        <Button small onBlur={() => setLeaving(false)} onClick={() => (leaving ? run() : setLeaving(true))}>
-            <Trash2 /> {leaving ? question : label}
-        </Button>
-    );
-}
-
-function BranchDetails({ graph, entry, branch, branches, reviews }: BranchOptions & { branch: Branch }) {
+/** @param listed what the row has read, until the newest state arrives */
+function BranchDetails({ graph, entry, listed, branches, reviews }: BranchOptions & { listed: Branch }) {
     const { name, parent } = entry;
-    const mayProtect = useCaller().data?.right === "administer";
-    const [error, setError] = useState<Error | null>(null);
+    const branch = useBranch(graph, name).data ?? listed;
+    const mayFork = branch.may.includes("fork");
     const [chosen, setOther] = useState<string>();
     const other = chosen ?? parent ?? "";
-    const act = (work: () => Promise<unknown>) => {
-        setError(null);
-        work()
-            .then(() => client.invalidateQueries())
-            .catch(setError);
-    };
-    const remove = (suffix: string) =>
-        act(() => request("DELETE", branchPath(graph, name) + suffix, { key: newKey() }));
-    const review = async () => {
-        const body = { from: name, into: parent!, title: `Merge ${name}` };
-        const { id } = await request<{ id: string }>("POST", reviewPath(graph), { body, key: newKey() });
-        go({ view: "review", graph, id });
-    };
     return (
         <div className="version-details">
             <div className="row">
@@ -77,10 +54,17 @@ function BranchDetails({ graph, entry, branch, branches, reviews }: BranchOption
                         <GitPullRequestArrow /> Open the review for {into}
                     </Link>
                 ))}
-                {parent && branch.ahead > 0 && !reviews.some((each) => each.into === parent) && (
-                    <Button small onClick={() => act(review)}>
-                        <GitPullRequestArrow /> Review
-                    </Button>
+                {parent && mayFork && branch.ahead > 0 && !reviews.some((each) => each.into === parent) && (
+                    <DialogButton
+                        small
+                        label={
+                            <>
+                                <GitPullRequestArrow /> Review
+                            </>
+                        }
+                    >
+                        {(onClose) => <ReviewForm graph={graph} from={name} into={parent} onClose={onClose} />}
+                    </DialogButton>
                 )}
                 <Link to={{ view: "query", graph, at: name }} className="button small">
                     <SquareTerminal /> Query
@@ -91,53 +75,12 @@ function BranchDetails({ graph, entry, branch, branches, reviews }: BranchOption
                 <Link to={{ view: "history", graph, at: name }} className="button small">
                     <History /> History
                 </Link>
-                {mayProtect && (
-                    <Button
-                        small
-                        title="Only merges of reviews change a protected branch"
-                        onClick={() =>
-                            act(() =>
-                                request("PUT", branchPath(graph, name), {
-                                    body: { protected: !branch.protected },
-                                    key: newKey(),
-                                }),
-                            )
-                        }
-                    >
-                        {branch.protected ? <LockOpen /> : <Lock />} {branch.protected ? "Unprotect" : "Protect"}
-                    </Button>
-                )}
-                {mayProtect && branch.protected && (
-                    <Button
-                        small
-                        title="Whether authors may merge their own reviews"
-                        onClick={() =>
-                            act(() =>
-                                request("PUT", branchPath(graph, name), {
-                                    body: { protected: true, allowSelfMerge: !branch.allowSelfMerge },
-                                    key: newKey(),
-                                }),
-                            )
-                        }
-                    >
-                        {branch.allowSelfMerge ? "Forbid self-merge" : "Allow self-merge"}
-                    </Button>
-                )}
-                {parent && branch.may.includes("write") && (
-                    <DeleteButton label="Delete" question={`Delete ${name}?`} run={() => remove("")} />
-                )}
-                {parent && branch.may.includes("write") && entry.descendants > 0 && (
-                    <DeleteButton
-                        label="Delete with forks"
-                        question={`Delete ${name} and ${plural(entry.descendants, "fork")}?`}
-                        run={() => remove("/tree")}
-                    />
-                )}
+                {branch.may.includes("protect") && <ProtectionButtons branch={branch} />}
+                {parent && branch.may.includes("write") && <DeleteButtons branch={branch} branches={branches} />}
             </div>
-            {error && <Failure error={error} />}
             {branches.length > 1 && (
                 <label className="compare">
-                    Compare with
+                    Its changes since it diverged from
                     <select value={other} onChange={(event) => setOther(event.target.value)}>
                         {!parent && <option value="">no branch</option>}
                         {branches
@@ -148,13 +91,12 @@ function BranchDetails({ graph, entry, branch, branches, reviews }: BranchOption
                     </select>
                 </label>
             )}
-            {other && <Difference key={other} graph={graph} from={other} to={name} />}
+            {other && <Difference key={other} graph={graph} from={other} to={name} diverged />}
         </div>
     );
 }
 
-/** The server counts no further. */
-const commits = (number: number): string => (number < 100 ? count(number) : "99+");
+const commits = (number: number): string => (number < COUNTED ? count(number) : "99+");
 
 interface RowOptions extends BranchOptions {
     above: TreeEntry | undefined;
@@ -169,7 +111,7 @@ function BranchItem({ above, isPlaced, isFolded, onFold, ...options }: RowOption
     const { name, parent, descendants, depth, protected: isProtected } = entry;
     // The heads are in the key, so a commit on one branch does not read all rows again.
     const { data: branch } = useQuery({
-        queryKey: ["branch-row", graph, name, entry.commit, parent, above?.commit],
+        queryKey: ["branch-row", graph, name, entry.commit, isProtected, parent, above?.commit],
         queryFn: ({ signal }) => get<Branch>(branchPath(graph, name), signal),
     });
     const { ahead = 0, behind = 0, approvals = 0, last, lastOperation, expiresAt, deleteOnMerge } = branch ?? {};
@@ -230,7 +172,7 @@ function BranchItem({ above, isPlaced, isFolded, onFold, ...options }: RowOption
                     <span className="muted ellipsis">{last?.actor}</span>
                     <span className="muted time">{last && <Time of={last.at} />}</span>
                 </summary>
-                {open && branch && <BranchDetails {...options} branch={branch} />}
+                {open && branch && <BranchDetails {...options} listed={branch} />}
             </details>
         </div>
     );
@@ -238,48 +180,29 @@ function BranchItem({ above, isPlaced, isFolded, onFold, ...options }: RowOption
 
 function NewBranch({ graph, branches }: { graph: string; branches: TreeEntry[] }) {
     const prefix = useCaller().data?.branches ?? "";
-    const [open, setOpen] = useState(false);
-    const [error, setError] = useState<Error | null>(null);
-    const create = async (event: FormEvent<HTMLFormElement>) => {
-        event.preventDefault();
-        const form = new FormData(event.currentTarget);
-        try {
-            const body = { name: String(form.get("name")).trim(), from: form.get("from") };
-            await request("POST", `${graphPath(graph)}/branches`, { body, key: newKey() });
-            await client.invalidateQueries();
-            setOpen(false);
-        } catch (failure) {
-            setError(failure as Error);
-        }
-    };
     return (
-        <>
-            <Button onClick={() => setOpen(true)}>
-                <Plus /> New branch
-            </Button>
-            {open && (
-                <Dialog label="New branch" className="form-dialog" onClose={() => setOpen(false)}>
-                    <form onSubmit={(event) => void create(event)}>
-                        <h2>New branch</h2>
-                        <label htmlFor="branch-name">Name</label>
-                        <input id="branch-name" name="name" required maxLength={100} autoFocus defaultValue={prefix} />
-                        <label htmlFor="branch-from">Begins with the rows of</label>
-                        <select id="branch-from" name="from" defaultValue="main">
-                            {branches.map((each) => (
-                                <option key={each.name}>{each.name}</option>
-                            ))}
-                        </select>
-                        {error && <Failure error={error} />}
-                        <div className="row">
-                            <Button primary type="submit">
-                                Create
-                            </Button>
-                            <Button onClick={() => setOpen(false)}>Cancel</Button>
-                        </div>
-                    </form>
-                </Dialog>
-            )}
-        </>
+        useMay(graph, "main", "fork") && (
+            <FormButton
+                label={
+                    <>
+                        <Plus /> New branch
+                    </>
+                }
+                title="New branch"
+                submit="Create"
+                onSubmit={(form) =>
+                    write("POST", `${graphPath(graph)}/branches`, { name: typed(form, "name"), from: form.get("from") })
+                }
+            >
+                <Field label="Name" name="name" required maxLength={100} defaultValue={prefix} />
+                <label htmlFor="branch-from">Begins with the rows of</label>
+                <select id="branch-from" name="from" defaultValue="main">
+                    {branches.map((each) => (
+                        <option key={each.name}>{each.name}</option>
+                    ))}
+                </select>
+            </FormButton>
+        )
     );
 }
 
@@ -294,9 +217,7 @@ function unfolded(all: TreeEntry[], folded: ReadonlySet<string>): TreeEntry[] {
 }
 
 function Tree({ graph, all, filter }: { graph: string; all: TreeEntry[]; filter: string }) {
-    const reviews = [useReviews(graph, "open"), useReviews(graph, "changes_requested")].flatMap(
-        (each) => each.data?.reviews ?? [],
-    );
+    const reviews = useOpenReviews(graph).data ?? [];
     const [limit, setLimit] = useState(PAGE);
     // A tree that does not fit begins with the forks of main, so that one long line hides no other.
     const [folded, setFolded] = useState<ReadonlySet<string>>(

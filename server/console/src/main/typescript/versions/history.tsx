@@ -3,14 +3,14 @@ import { useState } from "react";
 import { useQueries, useQuery } from "@tanstack/react-query";
 import { GitBranch, GitCommitHorizontal, GitMerge, SquareTerminal, Table2 } from "lucide-react";
 import type { Commit, GraphStorage } from "hedgerow-client/api";
-import { get, graphPath, useBranches, useCommits, useTags } from "../base/data";
+import { get, graphPath, useBranches, useCommits, useMay, useTags } from "../base/data";
 import { count, short, totals } from "../base/format";
-import { Button, Chip, CopyButton, Link, Loaded, Segments, Time } from "../base/parts";
-import { PickerButton } from "../base/picker";
+import { Chip, CopyButton, Link, Loaded, More, Segments, Time } from "../base/parts";
 import { go } from "../base/place";
 import { Page } from "../frame";
 import { bytes } from "../operate/data";
 import { MergedBy, author } from "../views/commits";
+import { BranchPicker } from "./branch-picker";
 import { Difference } from "./difference";
 import { LanePicture, type Lanes, lanes, lanesWidth } from "./lanes";
 import { PickButton } from "./pick";
@@ -43,15 +43,21 @@ const CommitCounts = ({ commit }: { commit: Commit }) => {
     );
 };
 
-/** The diff of a commit. With a chosen branch, it also offers to revert or to cherry-pick. */
+/**
+ * The diff of a commit. With a chosen branch, it also offers to revert or to cherry-pick.
+ *
+ * @param isPage whether it is on the commit's own page
+ */
 export function CommitDetails({
     graph,
     branch,
     commit,
     logged = commit.commit,
     isNewest,
-}: Pick<ItemOptions, "graph" | "commit"> & Partial<ItemOptions>) {
+    isPage = false,
+}: Pick<ItemOptions, "graph" | "commit"> & Partial<ItemOptions> & { isPage?: boolean }) {
     const at = commit.commit;
+    const mayWrite = useMay(graph, branch ?? "main", "fork");
     const before = useQuery({
         queryKey: ["before", graph, logged, at],
         queryFn: ({ signal }) =>
@@ -69,8 +75,8 @@ export function CommitDetails({
                 <Link to={{ view: "data", graph, at }} className="button small">
                     <Table2 /> Data
                 </Link>
-                <TagButton graph={graph} commit={at} />
-                {branch && before.data?.commits[0] && (
+                {mayWrite && <TagButton graph={graph} commit={at} />}
+                {mayWrite && branch && before.data?.commits[0] && (
                     <PickButton
                         graph={graph}
                         branch={branch}
@@ -78,8 +84,10 @@ export function CommitDetails({
                         kind={logged === branch ? "revert" : "cherry-pick"}
                     />
                 )}
-                {!isNewest && logged === branch && <RevertToButton graph={graph} branch={branch} commit={commit} />}
-                {branch && (
+                {mayWrite && !isNewest && logged === branch && (
+                    <RevertToButton graph={graph} branch={branch} commit={commit} />
+                )}
+                {!isPage && (
                     <Link to={{ view: "commit", graph, id: at }} className="button small">
                         <GitCommitHorizontal /> Open
                     </Link>
@@ -228,29 +236,12 @@ function CommitGraph({
 export default function HistoryView({ graph, branch }: { graph: string; branch: string }) {
     const commits = useCommits(graph, branch);
     const [shown, setShown] = useState<"one" | "all">("one");
-    const branches = useBranches(graph).data?.branches ?? [];
-    const picker = (
-        <PickerButton
-            label="Branch"
-            placeholder="Find a branch"
-            choices={branches.map((each) => ({
-                id: each.name,
-                text: each.name,
-                icon: <GitBranch />,
-                chosen: each.name === branch,
-                run: () => go({ view: "history", graph, at: each.name }),
-            }))}
-        >
-            <GitBranch />
-            {branch}
-        </PickerButton>
-    );
     return (
         <Page
             title="History"
             crumbs={
                 <>
-                    {picker}
+                    <BranchPicker graph={graph} branch={branch} onChange={(at) => go({ view: "history", graph, at })} />
                     <Segments
                         label="Commits of"
                         value={shown}
@@ -273,11 +264,7 @@ export default function HistoryView({ graph, branch }: { graph: string; branch: 
                             isComplete={!commits.hasNextPage}
                             showsAll={shown === "all"}
                         />
-                        {commits.hasNextPage && (
-                            <Button disabled={commits.isFetchingNextPage} onClick={() => void commits.fetchNextPage()}>
-                                Older commits
-                            </Button>
-                        )}
+                        <More of={commits}>Older commits</More>
                     </>
                 )}
             </Loaded>

@@ -3,16 +3,17 @@ import { useState } from "react";
 import { useQuery } from "@tanstack/react-query";
 import { GitCommitHorizontal, Undo2 } from "lucide-react";
 import type { Commit, MergePreview } from "hedgerow-client/api";
-import { HedgerowError, newKey } from "hedgerow-client/http";
-import { client, graphPath, useBranch, useSchema } from "../base/data";
+import { graphPath, useBranch, useSchema } from "../base/data";
 import { plural } from "../base/format";
-import { Button, Failure, Loaded } from "../base/parts";
+import { Loaded } from "../base/parts";
 import { request } from "../base/request";
 import { text } from "../base/values";
-import { Dialog } from "../dialog";
+import { write } from "../base/write";
+import { DialogButton, Field, FormDialog } from "../form";
 import { ChangeSection } from "../reviews/changes";
 import { changedRows } from "../reviews/neighbourhood";
 import { isReviewed, propose } from "../reviews/propose";
+import { useOverride } from "./override";
 
 const SHOWN = 50;
 const CONFLICTS = 10;
@@ -34,16 +35,17 @@ function Conflicts({
     policy: string;
     choose: (policy: string) => void;
 }) {
+    const offers = (side: string) => preview.conflicts.every(({ choices }) => choices.includes(side));
     return (
         <>
             <h3 className="changed">{plural(preview.inConflict, "conflict")} with other commits</h3>
             <ul className="pick-conflicts">
-                {preview.conflicts.map(({ id, property, ours, theirs, problem }) => (
+                {preview.conflicts.map(({ id, entity, caption, property, ours, theirs, problem }) => (
                     <li key={id}>
                         {property ? (
                             <>
-                                <code>{id}</code> is <code>{text(ours.value)}</code>, and would become{" "}
-                                <code>{text(theirs.value)}</code>
+                                <code>{property}</code> of <bdi>{caption ?? entity}</bdi> is{" "}
+                                <code>{text(ours.value)}</code>, and would become <code>{text(theirs.value)}</code>
                             </>
                         ) : (
                             problem
@@ -54,8 +56,8 @@ function Conflicts({
             <label htmlFor="pick-policy">In all conflicts</label>
             <select id="pick-policy" required value={policy} onChange={(event) => choose(event.target.value)}>
                 <option value="">Choose</option>
-                <option value="ours">keep what {preview.into} has</option>
-                <option value="theirs">overwrite it</option>
+                {offers("ours") && <option value="ours">keep what {preview.into} has</option>}
+                {offers("theirs") && <option value="theirs">overwrite it</option>}
             </select>
         </>
     );
@@ -64,11 +66,8 @@ function Conflicts({
 function Pick({ graph, branch, commit, kind, close }: PickOptions & { close: () => void }) {
     const schema = useSchema(graph, branch).data;
     const known = useBranch(graph, branch).data;
-    const [message, setMessage] = useState(`${VERBS[kind]}: ${commit.message || commit.commit}`.slice(0, 200));
-    const [policy, setPolicy] = useState("");
-    const [reason, setReason] = useState<string>();
-    const [error, setError] = useState<Error | null>(null);
-    const [busy, setBusy] = useState(false);
+    const [choice, setChoice] = useState({ head: "", policy: "" });
+    const override = useOverride("commit");
     const path = `${graphPath(graph)}/${kind}`;
     const preview = useQuery({
         queryKey: [kind, graph, branch, commit.commit],
@@ -78,130 +77,97 @@ function Pick({ graph, branch, commit, kind, close }: PickOptions & { close: () 
                 signal,
             }),
     });
+    const found = preview.data;
     // a choice for conflicts is valid only for the head that showed them
-    const write = (on: string) =>
-        request("POST", path, {
-            body: {
+    const policy = choice.head === found?.intoCommit ? choice.policy : "";
+    const changed = changedRows(found?.counts ?? {});
+    const isPossible =
+        found &&
+        found.violations.length === 0 &&
+        changed + found.recreated + found.inConflict + found.schema.length > 0;
+    const finish = (form: FormData) =>
+        override.send(form, (reason) => {
+            const message = String(form.get("message"));
+            const body = {
                 commit: commit.commit,
-                on,
                 message,
-                ...(reason ? { reason } : {}),
+                reason,
                 take: policy || "manual",
-                ifHead: preview.data!.intoCommit,
-            },
-            key: newKey(),
+                ifHead: found!.intoCommit,
+            };
+            const pick = (on: string) => write("POST", path, { ...body, on });
+            return isReviewed(known!) ? propose(graph, branch, kind, message, pick) : pick(branch);
         });
-    const finish = async () => {
-        setBusy(true);
-        try {
-            await (isReviewed(known!) ? propose(graph, branch, kind, message, write) : write(branch));
-            await client.invalidateQueries();
-            close();
-        } catch (failure) {
-            setError(failure as Error);
-            setBusy(false);
-            if (failure instanceof HedgerowError && failure.code === "check_failed") {
-                setReason(reason ?? "");
-            }
-            setPolicy("");
-            await preview.refetch();
-        }
-    };
     return (
-        <Dialog label={VERBS[kind]} className="form-dialog revert-dialog" onClose={close}>
-            <form
-                onSubmit={(event) => {
-                    event.preventDefault();
-                    void finish();
-                }}
-            >
-                <h2>
-                    {VERBS[kind]} this commit on {branch}
-                </h2>
-                <p className="muted">The changes of other commits stay. The result is a new commit.</p>
-                <Loaded of={preview} lines={3}>
-                    {(found) => {
-                        const changed = changedRows(found.counts);
-                        const isEmpty =
-                            changed + found.recreated === 0 && found.inConflict === 0 && found.schema.length === 0;
-                        return (
-                            <>
-                                {found.schema.map((step) => (
-                                    <p key={step}>Schema: {step}</p>
-                                ))}
-                                {found.recreated > 0 && (
-                                    <p>{plural(found.recreated, "row")} deleted and created again with equal values</p>
-                                )}
-                                {schema && (
-                                    <ChangeSection
-                                        graph={graph}
-                                        from={branch}
-                                        schema={schema}
-                                        mayWrite={false}
-                                        onCommitted={() => undefined}
-                                        counts={found.counts}
-                                        changes={found.changes.slice(0, SHOWN)}
-                                        type=""
-                                        setType={() => undefined}
-                                        empty="No row changes without a conflict."
-                                        more={changed > SHOWN && `and ${plural(changed - SHOWN, "more row")}`}
-                                    />
-                                )}
-                                {found.inConflict > 0 && (
-                                    <Conflicts preview={found} policy={policy} choose={setPolicy} />
-                                )}
-                                {found.violations.map(({ place, problem }, index) => (
-                                    <p key={index} className="removed">
-                                        {place}: {problem}
-                                    </p>
-                                ))}
-                                <label htmlFor="pick-message">Message</label>
-                                <input
-                                    id="pick-message"
-                                    value={message}
-                                    maxLength={1000}
-                                    onChange={(event) => setMessage(event.target.value)}
-                                />
-                                {error && <Failure error={error} />}
-                                {reason !== undefined && (
-                                    <>
-                                        <label htmlFor="pick-reason">Reason to commit although a check fails</label>
-                                        <input
-                                            id="pick-reason"
-                                            value={reason}
-                                            maxLength={1000}
-                                            placeholder="The commit records it"
-                                            onChange={(event) => setReason(event.target.value)}
-                                        />
-                                    </>
-                                )}
-                                <div className="row">
-                                    <Button
-                                        primary
-                                        type="submit"
-                                        disabled={busy || isEmpty || found.violations.length > 0 || !known}
-                                    >
-                                        {known && isReviewed(known) ? "Open a review" : `Commit to ${branch}`}
-                                    </Button>
-                                    <Button onClick={close}>Cancel</Button>
-                                </div>
-                            </>
-                        );
-                    }}
-                </Loaded>
-            </form>
-        </Dialog>
+        <FormDialog
+            title={`${VERBS[kind]} this commit on ${branch}`}
+            className="revert-dialog"
+            submit={known && isReviewed(known) ? "Open a review" : `Commit to ${branch}`}
+            disabled={!isPossible || !known}
+            onSubmit={finish}
+            onClose={close}
+        >
+            <p className="muted">The changes of other commits stay. The result is a new commit.</p>
+            <Loaded of={preview} lines={3}>
+                {(shown) => (
+                    <>
+                        {shown.schema.map((step) => (
+                            <p key={step}>Schema: {step}</p>
+                        ))}
+                        {shown.recreated > 0 && (
+                            <p>{plural(shown.recreated, "row")} deleted and created again with equal values</p>
+                        )}
+                        {schema && (
+                            <ChangeSection
+                                graph={graph}
+                                from={branch}
+                                removedAt={shown.intoCommit}
+                                schema={schema}
+                                mayWrite={false}
+                                onCommitted={() => undefined}
+                                counts={shown.counts}
+                                changes={shown.changes.slice(0, SHOWN)}
+                                type=""
+                                setType={() => undefined}
+                                empty="No row changes without a conflict."
+                                more={changed > SHOWN && `and ${plural(changed - SHOWN, "more row")}`}
+                            />
+                        )}
+                        {shown.inConflict > 0 && (
+                            <Conflicts
+                                preview={shown}
+                                policy={policy}
+                                choose={(each) => setChoice({ head: shown.intoCommit, policy: each })}
+                            />
+                        )}
+                        {shown.violations.map(({ place, problem }, index) => (
+                            <p key={index} className="removed">
+                                {place}: {problem}
+                            </p>
+                        ))}
+                    </>
+                )}
+            </Loaded>
+            <Field
+                label="Message"
+                name="message"
+                maxLength={1000}
+                defaultValue={`${VERBS[kind]}: ${commit.message || commit.commit}`.slice(0, 200)}
+            />
+            {override.field}
+        </FormDialog>
     );
 }
 
-export function PickButton(options: PickOptions) {
-    const [open, setOpen] = useState(false);
-    return (
-        <>
-            <Button small onClick={() => setOpen(true)}>
+export const PickButton = (options: PickOptions) => (
+    <DialogButton
+        small
+        label={
+            <>
                 {options.kind === "revert" ? <Undo2 /> : <GitCommitHorizontal />} {VERBS[options.kind]}
-            </Button>
-            {open && <Pick {...options} close={() => setOpen(false)} />}
-        </>
-    );
-}
+            </>
+        }
+    >
+        {(close) => <Pick {...options} close={close} />}
+    </DialogButton>
+);

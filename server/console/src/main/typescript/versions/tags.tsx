@@ -1,13 +1,15 @@
 /** Permanent names of commits. */
-import { type FormEvent, useState } from "react";
+import { useState } from "react";
 import { Tag as TagIcon, Trash2 } from "lucide-react";
 import type { Tag } from "hedgerow-client/api";
-import { newKey } from "hedgerow-client/http";
-import { client, graphPath, useCaller, useTags } from "../base/data";
-import { Button, Chip, Failure, Link, Time } from "../base/parts";
-import { request } from "../base/request";
-import { Dialog } from "../dialog";
+import { graphPath, useCaller, useMay, useTags } from "../base/data";
+import { count, short } from "../base/format";
+import { Button, Chip, Link, Time } from "../base/parts";
+import { write } from "../base/write";
+import { Confirm, Field, FormButton, typed } from "../form";
 import { CommitLink } from "../views/commits";
+
+const PAGE = 50;
 
 export const TagChip = ({ name }: { name: string }) => (
     <Chip tone="info">
@@ -17,55 +19,32 @@ export const TagChip = ({ name }: { name: string }) => (
 
 export function TagButton({ graph, commit }: { graph: string; commit: string }) {
     const prefix = useCaller().data?.branches ?? "";
-    const [open, setOpen] = useState(false);
-    const [error, setError] = useState<Error | null>(null);
-    const create = async (event: FormEvent<HTMLFormElement>) => {
-        event.preventDefault();
-        const form = new FormData(event.currentTarget);
-        try {
-            const body = { name: String(form.get("name")).trim(), at: commit, message: form.get("message") };
-            await request("POST", `${graphPath(graph)}/tags`, { body, key: newKey() });
-            await client.invalidateQueries();
-            setOpen(false);
-        } catch (failure) {
-            setError(failure as Error);
-        }
-    };
+    const create = (form: FormData) =>
+        write("POST", `${graphPath(graph)}/tags`, {
+            name: typed(form, "name"),
+            at: commit,
+            message: form.get("message"),
+        });
     return (
-        <>
-            <Button small onClick={() => setOpen(true)}>
-                <TagIcon /> Tag
-            </Button>
-            {open && (
-                <Dialog label="New tag" className="form-dialog" onClose={() => setOpen(false)}>
-                    <form onSubmit={(event) => void create(event)}>
-                        <h2>Name this commit</h2>
-                        <p className="muted">A tag never changes, and keeps its commit readable.</p>
-                        <label htmlFor="tag-name">Name</label>
-                        <input id="tag-name" name="name" required maxLength={100} autoFocus defaultValue={prefix} />
-                        <label htmlFor="tag-message">Message</label>
-                        <input id="tag-message" name="message" maxLength={1000} />
-                        {error && <Failure error={error} />}
-                        <div className="row">
-                            <Button primary type="submit">
-                                Create
-                            </Button>
-                            <Button onClick={() => setOpen(false)}>Cancel</Button>
-                        </div>
-                    </form>
-                </Dialog>
-            )}
-        </>
+        <FormButton
+            small
+            label={
+                <>
+                    <TagIcon /> Tag
+                </>
+            }
+            title="Name this commit"
+            submit="Create"
+            onSubmit={create}
+        >
+            <p className="muted">A tag never changes, and keeps its commit readable.</p>
+            <Field label="Name" name="name" required maxLength={100} defaultValue={prefix} />
+            <Field label="Message" name="message" maxLength={1000} />
+        </FormButton>
     );
 }
 
-function TagRow({ graph, tag, onError }: { graph: string; tag: Tag; onError: (error: Error) => void }) {
-    const mayDelete = useCaller().data?.right === "administer";
-    const [leaving, setLeaving] = useState(false);
-    const remove = () =>
-        request("DELETE", `${graphPath(graph)}/tags/${encodeURIComponent(tag.name)}`, { key: newKey() })
-            .then(() => client.invalidateQueries())
-            .catch(onError);
+function TagRow({ graph, tag, mayDelete }: { graph: string; tag: Tag; mayDelete: boolean }) {
     return (
         <div className="list-row tag-row">
             <Link to={{ view: "query", graph, at: tag.name }} className="ellipsis" data-row>
@@ -77,36 +56,42 @@ function TagRow({ graph, tag, onError }: { graph: string; tag: Tag; onError: (er
                 <Time of={tag.createdAt} />
             </span>
             {mayDelete && (
-                <Button
-                    small
-                    onBlur={() => setLeaving(false)}
-                    onClick={() => (leaving ? void remove() : setLeaving(true))}
+                <Confirm
+                    label={
+                        <>
+                            <Trash2 /> Delete
+                        </>
+                    }
+                    name={`Delete the tag ${tag.name}`}
+                    title={`Delete the tag ${tag.name}?`}
+                    submit="Delete"
+                    onSubmit={() => write("DELETE", `${graphPath(graph)}/tags/${encodeURIComponent(tag.name)}`)}
                 >
-                    <Trash2 /> {leaving ? "Really?" : "Delete"}
-                </Button>
+                    <p>
+                        Queries at this name fail. It no longer keeps <code>{short(tag.commit)}</code> readable, which
+                        is lost if it is older than the retention.
+                    </p>
+                </Confirm>
             )}
         </div>
     );
 }
 
 export function TagList({ graph }: { graph: string }) {
-    const page = useTags(graph).data;
-    const [error, setError] = useState<Error | null>(null);
+    const tags = useTags(graph).data?.tags ?? [];
+    const mayDelete = useMay(graph, "main", "protect");
+    const [limit, setLimit] = useState(PAGE);
     return (
-        page &&
-        page.tags.length > 0 && (
+        tags.length > 0 && (
             <>
                 <h2>Tags</h2>
-                {error && <Failure error={error} />}
                 <div className="list">
-                    {page.tags.map((each) => (
-                        <TagRow key={each.name} graph={graph} tag={each} onError={setError} />
+                    {tags.slice(0, limit).map((each) => (
+                        <TagRow key={each.name} graph={graph} tag={each} mayDelete={mayDelete} />
                     ))}
                 </div>
-                {page.next && (
-                    <p className="muted">
-                        There are more: see <code>hedgerow tag list</code>.
-                    </p>
+                {tags.length > limit && (
+                    <Button onClick={() => setLimit(limit + PAGE)}>More tags ({count(tags.length - limit)})</Button>
                 )}
             </>
         )

@@ -1,37 +1,23 @@
 /** Adds an optional property or a relationship type to the schema of a branch. */
-import { useState } from "react";
 import type { Schema, SchemaPlan } from "hedgerow-client/api";
-import { newKey } from "hedgerow-client/http";
-import { client, graphPath, useBranch } from "../base/data";
-import { Button, Failure } from "../base/parts";
+import { graphPath, useMay } from "../base/data";
 import { go } from "../base/place";
-import { request } from "../base/request";
-import { Dialog } from "../dialog";
+import { write } from "../base/write";
+import { Field, FormButton } from "../form";
 
 const VALUE_TYPES = ["String", "I64", "F64", "Decimal(18,2)", "Bool", "Date", "DateTime", "[String]", "Json"];
 type Kind = "property" | "relationship";
 /** `chosen` is the selected type; `choose` selects the one that has changed. */
 type Options = { graph: string; branch: string; schema: Schema; chosen: string; choose: (type: string) => void };
 
-function Addition({ graph, branch, schema, chosen, choose, kind, close }: Options & { kind: Kind; close: () => void }) {
-    const [error, setError] = useState<Error | null>(null);
-    const [busy, setBusy] = useState(false);
+function Addition({ graph, branch, schema, chosen, choose, kind }: Options & { kind: Kind }) {
     const isProperty = kind === "property";
     const types = [...schema.nodes, ...(isProperty ? schema.edges : [])].map((type) => type.name);
     const submit = async (form: FormData) => {
         const body = { on: branch, [isProperty ? "addProperty" : "addRelationship"]: Object.fromEntries(form) };
-        setBusy(true);
-        try {
-            const path = `${graphPath(graph)}/schema/apply`;
-            const { operation } = await request<SchemaPlan>("POST", path, { body, key: newKey() });
-            await client.invalidateQueries();
-            close();
-            choose(String(form.get("owner") ?? form.get("name")));
-            if (operation && operation.state !== "succeeded") go({ view: "operations", id: operation.id });
-        } catch (failure) {
-            setError(failure as Error);
-        }
-        setBusy(false);
+        const { operation } = await write<SchemaPlan>("POST", `${graphPath(graph)}/schema/apply`, body);
+        choose(String(form.get("owner") ?? form.get("name")));
+        if (operation && operation.state !== "succeeded") go({ view: "operations", id: operation.id });
     };
     const select = (label: string, name: string, values: string[]) => (
         <>
@@ -44,39 +30,26 @@ function Addition({ graph, branch, schema, chosen, choose, kind, close }: Option
         </>
     );
     return (
-        <Dialog label={`Add ${kind}`} className="form-dialog" onClose={close}>
-            <form
-                onSubmit={(event) => {
-                    event.preventDefault();
-                    void submit(new FormData(event.currentTarget));
-                }}
-            >
-                <h2>{`Add ${isProperty ? "an optional property" : "a relationship type"} on ${branch}`}</h2>
-                <label htmlFor="addition-name">Name</label>
-                <input id="addition-name" name="name" required autoComplete="off" spellCheck={false} />
-                {isProperty ? select("Property of", "owner", types) : select("From", "from", types)}
-                {isProperty ? select("Value type", "type", VALUE_TYPES) : select("To", "to", types)}
-                {error && <Failure error={error} />}
-                <div className="row">
-                    <Button primary type="submit" disabled={busy}>
-                        Add
-                    </Button>
-                    <Button onClick={close}>Cancel</Button>
-                </div>
-            </form>
-        </Dialog>
+        <FormButton
+            label={`Add ${kind}`}
+            title={`Add ${isProperty ? "an optional property" : "a relationship type"} on ${branch}`}
+            submit="Add"
+            onSubmit={submit}
+        >
+            <Field label="Name" name="name" required spellCheck={false} />
+            {isProperty ? select("Property of", "owner", types) : select("From", "from", types)}
+            {isProperty ? select("Value type", "type", VALUE_TYPES) : select("To", "to", types)}
+        </FormButton>
     );
 }
 
 export function AdditionButtons(options: Options) {
-    const [kind, setKind] = useState<Kind | null>(null);
-    const known = useBranch(options.graph, options.branch).data;
-    if (!known?.may.includes("write") || options.schema.open || options.schema.nodes.length === 0) return null;
+    const mayChange = useMay(options.graph, options.branch, "schema");
+    if (!mayChange || options.schema.open || options.schema.nodes.length === 0) return null;
     return (
         <div className="row additions">
-            <Button onClick={() => setKind("property")}>Add property</Button>
-            <Button onClick={() => setKind("relationship")}>Add relationship</Button>
-            {kind && <Addition {...options} kind={kind} close={() => setKind(null)} />}
+            <Addition {...options} kind="property" />
+            <Addition {...options} kind="relationship" />
         </div>
     );
 }

@@ -1,5 +1,5 @@
 /** Loads the example of the distribution, with the same requests as `hedgerow demo`. */
-import { request } from "../base/request";
+import { write } from "../base/write";
 
 export const EXAMPLE = "flights";
 
@@ -20,7 +20,7 @@ export async function loadExample(onStep: (step: string) => void): Promise<void>
         ["flights.pg", "airports.csv", "flights-airport.csv"].map(file),
     );
     onStep("Creating the graph …");
-    await request("POST", "/v1/graphs", { body: { name: EXAMPLE, schema: await schema!.text(), file: "flights.pg" } });
+    await write("POST", "/v1/graphs", { name: EXAMPLE, schema: await schema!.text(), file: "flights.pg" });
     onStep("Loading 8,742 rows …");
     const form = new FormData();
     form.append("nulls", "NA");
@@ -29,5 +29,5 @@ export async function loadExample(onStep: (step: string) => void): Promise<void>
     form.append("message", "Airports and flights of 2008");
     form.append("file", airports!, "airports.csv");
     form.append("file", flights!, "flights-airport.csv");
-    await request("POST", `/v1/graphs/${EXAMPLE}/load`, { body: form });
+    await write("POST", `/v1/graphs/${EXAMPLE}/load`, form);
 }

@@ -1,9 +1,9 @@
 /** One graph: what it contains, what changed last, and queries to begin with. */
 import { ArrowRight, SquareTerminal } from "lucide-react";
 import type { Schema } from "hedgerow-client/api";
-import { useCommits, useGraph, useSchema } from "../base/data";
-import { count } from "../base/format";
-import { Chip, Link, Loaded, Placeholder, Time, TypeName } from "../base/parts";
+import { useCommits, useGraph, useRelease, useSchema } from "../base/data";
+import { count, plural } from "../base/format";
+import { Chip, Link, Loaded, Time, TypeName } from "../base/parts";
 import { captionProperty, hue } from "../base/values";
 import { Page } from "../frame";
 import { ImportButton, importFiles } from "../imports/files";
@@ -11,7 +11,7 @@ import { edgePattern, name } from "../query/names";
 import { CommitRow } from "./commits";
 import { Picture } from "./picture";
 import { SourceCard } from "./source";
-import { useReviews } from "../reviews/data";
+import { useOpenReviews } from "../reviews/data";
 import { ReviewRow } from "../reviews/list";
 import { go } from "../base/place";
 
@@ -100,7 +100,8 @@ export function GraphView({ graph }: { graph: string }) {
     const summary = useGraph(graph);
     const schema = useSchema(graph);
     const commits = useCommits(graph);
-    const reviews = useReviews(graph, "open").data?.reviews.filter((each) => each.graph === graph) ?? [];
+    const reviews = useOpenReviews(graph).data ?? [];
+    const pinned = useRelease(graph, "main").data?.release;
     return (
         <Page
             title={graph}
@@ -114,8 +115,13 @@ export function GraphView({ graph }: { graph: string }) {
                                 Changed <Time of={freshness.headAt} />, created <Time of={createdAt} />.{" "}
                             </>
                         )}
-                        {freshness?.state === "behind" && (
-                            <Chip tone="warn">Readers see a release, {count(freshness.commits)} commits behind</Chip>
+                        {pinned && freshness && (
+                            <Link to={{ view: "releases", graph }}>
+                                <Chip tone={freshness.commits > 0 ? "warn" : "info"}>
+                                    Readers see a release
+                                    {freshness.commits > 0 && `, ${plural(freshness.commits, "commit")} behind`}
+                                </Chip>
+                            </Link>
                         )}
                         {lastOperation?.state === "failed" && (
                             <Chip tone="bad" title={lastOperation.failure?.detail ?? ""}>
@@ -138,7 +144,7 @@ export function GraphView({ graph }: { graph: string }) {
                     </div>
                 </>
             )}
-            {schema.data ? <Types graph={graph} schema={schema.data} /> : <Placeholder />}
+            <Loaded of={schema}>{(data) => <Types graph={graph} schema={data} />}</Loaded>
             {schema.data && (
                 <>
                     <h2>Begin with a query</h2>

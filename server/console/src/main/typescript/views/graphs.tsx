@@ -2,30 +2,21 @@
 import { useState } from "react";
 import { FileUp, PlaneTakeoff } from "lucide-react";
 import type { Graph } from "hedgerow-client/api";
-import { client } from "../base/data";
+import { useAction } from "../base/action";
 import { count, plural } from "../base/format";
-import { Button, Chip, Command, Failure, Link, Loaded, Segments, Time } from "../base/parts";
+import { Button, Chip, Command, Link, Loaded, More, Segments, Time } from "../base/parts";
 import { go } from "../base/place";
 import { Page } from "../frame";
 import { ImportButton, importFiles } from "../imports/files";
 import { type GraphOrder, useSortedGraphs } from "../operate/data";
+import { useReach } from "../operate/places";
 import { EXAMPLE, loadExample } from "./example";
 import { SilentCells } from "../operate/table";
 
 function Example() {
-    const [error, setError] = useState<Error | null>(null);
+    const { busy, status, run } = useAction();
     const [step, setStep] = useState("");
-    const load = async () => {
-        setError(null);
-        try {
-            await loadExample(setStep);
-            await client.invalidateQueries();
-            go({ view: "graph", graph: EXAMPLE });
-        } catch (failure) {
-            setStep("");
-            setError(failure as Error);
-        }
-    };
+    const load = () => run(() => loadExample(setStep).then(() => go({ view: "graph", graph: EXAMPLE })));
     return (
         <section className="card start">
             <h2>
@@ -34,10 +25,10 @@ function Example() {
             <p>
                 3,376 airports and the flights between them in the year 2008, as the graph <code>{EXAMPLE}</code>.
             </p>
-            <Button primary disabled={step !== ""} onClick={() => void load()}>
-                {step || "Load the example"}
+            <Button primary disabled={busy} onClick={() => void load()}>
+                {busy ? step : "Load the example"}
             </Button>
-            {error && <Failure error={error} />}
+            {status}
         </section>
     );
 }
@@ -142,6 +133,7 @@ export function GraphsView() {
     const [sort, setSort] = useState<GraphOrder>("attention");
     const [filter, setFilter] = useState("");
     const graphs = useSortedGraphs(sort, filter.trim());
+    const { creates, seesAll } = useReach();
     const silent = new Set(
         graphs.data?.pages.flatMap((page) => page.silentCells ?? page.offline?.map((each) => each.cell) ?? []),
     );
@@ -175,27 +167,29 @@ export function GraphsView() {
             <SilentCells of={silent}>Graphs</SilentCells>
             <Loaded of={graphs}>
                 {({ pages }) =>
-                    isEmpty ? (
+                    isEmpty && !creates ? (
+                        <p className="lead">There is no graph that you may read. Ask an administrator for access.</p>
+                    ) : isEmpty ? (
                         <>
-                            <p className="lead">This server has no graph yet. There are two ways to the first one.</p>
+                            <p className="lead">
+                                {seesAll ? "This server has no graph yet." : "You can read no graph yet."} There are two
+                                ways to the first one.
+                            </p>
                             <FirstGraph />
                         </>
                     ) : (
                         <>
                             <GraphList graphs={pages.flatMap((page) => page.graphs)} />
-                            {graphs.hasNextPage && (
-                                <Button
-                                    disabled={graphs.isFetchingNextPage}
-                                    onClick={() => void graphs.fetchNextPage()}
-                                >
-                                    More graphs
-                                </Button>
+                            <More of={graphs}>More graphs</More>
+                            {creates && (
+                                <>
+                                    <h2>Another graph</h2>
+                                    <p className="row">
+                                        <ImportButton onFiles={importFiles}>Import files</ImportButton>
+                                        <span className="muted">or drop them here</span>
+                                    </p>
+                                </>
                             )}
-                            <h2>Another graph</h2>
-                            <p className="row">
-                                <ImportButton onFiles={importFiles}>Import files</ImportButton>
-                                <span className="muted">or drop them here</span>
-                            </p>
                         </>
                     )
                 }

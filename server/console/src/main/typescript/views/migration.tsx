@@ -1,13 +1,13 @@
 /** Changes the schema of a branch, after its plan. */
 import { useState } from "react";
-import type { SchemaPlan } from "hedgerow-client/api";
-import { newKey } from "hedgerow-client/http";
-import { client, graphPath, useBranch } from "../base/data";
+import type { Schema, SchemaPlan } from "hedgerow-client/api";
+import { graphPath, useMay } from "../base/data";
 import { count } from "../base/format";
-import { Button, Chip, Failure } from "../base/parts";
+import { Chip } from "../base/parts";
 import { go } from "../base/place";
 import { request } from "../base/request";
-import { Dialog } from "../dialog";
+import { write } from "../base/write";
+import { DialogButton, FormDialog, STAY } from "../form";
 
 const TONES = {
     additive: "good",
@@ -68,80 +68,74 @@ function Steps({ plan }: { plan: SchemaPlan }) {
 interface Options {
     graph: string;
     branch: string;
-    text: string;
+    current: Schema;
 }
 
-function Migration({ graph, branch, text, close }: Options & { close: () => void }) {
-    const [schema, setSchema] = useState(text);
-    const [plan, setPlan] = useState<SchemaPlan | null>(null);
-    const [error, setError] = useState<Error | null>(null);
-    const [busy, setBusy] = useState(false);
-    const ready = plan !== null && plan.steps.length > 0 && plan.refusals.length === 0;
+/** The text replaces the whole schema, so it undoes what others have changed since it was read. */
+const Overtaken = ({ current }: { current: Schema }) => (
+    <div role="alert" className="overtaken">
+        <p className="changed">
+            Someone has changed the schema since you began. Your text undoes their change, unless you add it.
+        </p>
+        <details>
+            <summary>Show the schema as it is now</summary>
+            <pre className="policy">{current.text}</pre>
+        </details>
+        <label className="row">
+            <input type="checkbox" required />
+            My text has what must stay of their change
+        </label>
+    </div>
+);
+
+function Migration({ graph, branch, current, close }: Options & { close: () => void }) {
+    const [begun] = useState(current.version);
+    const [schema, setSchema] = useState(current.text);
+    const [planned, setPlanned] = useState<{ schema: string; plan: SchemaPlan }>();
+    const plan = planned?.schema === schema ? planned.plan : undefined;
+    const ready = plan !== undefined && plan.steps.length > 0 && plan.refusals.length === 0;
     const submit = async () => {
         const path = `${graphPath(graph)}/schema`;
         const body = { schema, on: branch };
-        setBusy(true);
-        setError(null);
-        try {
-            if (ready) {
-                const { operation } = await request<SchemaPlan>("POST", `${path}/apply`, {
-                    body: { ...body, ifVersion: plan.version },
-                    key: newKey(),
-                });
-                await client.invalidateQueries();
-                close();
-                if (operation) go({ view: "operations", id: operation.id });
-            } else {
-                setPlan(await request<SchemaPlan>("POST", `${path}/plan`, { body }));
-            }
-        } catch (failure) {
-            setError(failure as Error);
-            setPlan(null);
+        if (!ready) {
+            setPlanned({ schema, plan: await request<SchemaPlan>("POST", `${path}/plan`, { body }) });
+            return STAY;
         }
-        setBusy(false);
+        const { operation } = await write<SchemaPlan>("POST", `${path}/apply`, {
+            ...body,
+            ifVersion: plan.version,
+        }).catch((error: unknown) => {
+            setPlanned(undefined);
+            throw error;
+        });
+        return operation && go({ view: "operations", id: operation.id });
     };
     return (
-        <Dialog label="Change the schema" className="form-dialog migration-dialog" onClose={close}>
-            <form
-                onSubmit={(event) => {
-                    event.preventDefault();
-                    void submit();
-                }}
-            >
-                <h2>Change the schema of {branch}</h2>
-                <label htmlFor="migration-schema">New schema</label>
-                <textarea
-                    id="migration-schema"
-                    rows={12}
-                    spellCheck={false}
-                    readOnly={busy}
-                    value={schema}
-                    onChange={(event) => {
-                        setSchema(event.target.value);
-                        setPlan(null);
-                    }}
-                />
-                {plan && <Steps plan={plan} />}
-                {error && <Failure error={error} />}
-                <div className="row">
-                    <Button primary type="submit" disabled={busy}>
-                        {ready ? "Apply" : "Show the plan"}
-                    </Button>
-                    <Button onClick={close}>Cancel</Button>
-                </div>
-            </form>
-        </Dialog>
+        <FormDialog
+            title={`Change the schema of ${branch}`}
+            className="migration-dialog"
+            submit={ready ? "Apply" : "Show the plan"}
+            destructive={ready && plan.details.some(({ category }) => TONES[category] === "bad")}
+            onSubmit={submit}
+            onClose={close}
+        >
+            <label htmlFor="migration-schema">New schema</label>
+            <textarea
+                id="migration-schema"
+                rows={12}
+                spellCheck={false}
+                value={schema}
+                onChange={(event) => setSchema(event.target.value)}
+            />
+            {plan && <Steps plan={plan} />}
+            {ready && plan.version !== begun && <Overtaken key={plan.version} current={current} />}
+        </FormDialog>
     );
 }
 
 export function MigrationButton(options: Options) {
-    const [open, setOpen] = useState(false);
-    const known = useBranch(options.graph, options.branch).data;
-    if (!known?.may.includes("write")) return null;
+    const mayChange = useMay(options.graph, options.branch, "schema");
     return (
-        <>
-            <Button onClick={() => setOpen(true)}>Change</Button>
-            {open && <Migration {...options} close={() => setOpen(false)} />}
-        </>
+        mayChange && <DialogButton label="Change">{(close) => <Migration {...options} close={close} />}</DialogButton>
     );
 }

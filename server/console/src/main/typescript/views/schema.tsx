@@ -125,7 +125,7 @@ export default function SchemaView({ place }: { place: SchemaPlace }) {
                             <CopyButton small={false} text={() => schema.data!.text}>
                                 Copy text
                             </CopyButton>
-                            <MigrationButton graph={graph} branch={at} text={schema.data.text} />
+                            <MigrationButton graph={graph} branch={at} current={schema.data} />
                         </>
                     )
                 }

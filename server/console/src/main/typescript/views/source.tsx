@@ -1,11 +1,13 @@
 /** The source of a graph: its state, its lag over time, and its last failure. */
 import { useQuery } from "@tanstack/react-query";
 import type { Source, SourcePage } from "hedgerow-client/api";
-import { get, graphPath, useCaller } from "../base/data";
+import { useAction } from "../base/action";
+import { get, graphPath, useMay } from "../base/data";
 import { count, dayAndTime, moment, plural } from "../base/format";
 import { refreshMs } from "../base/live";
-import { Button, Chip, Failure, Link, Time, type Tone } from "../base/parts";
-import { useAction } from "../operate/data";
+import { Button, Chip, Link, Time, type Tone } from "../base/parts";
+import { write } from "../base/write";
+import { Confirm } from "../form";
 
 const POLL_MS = 2000;
 const DAY_MS = 86_400_000;
@@ -51,31 +53,32 @@ function Lag({ source, now }: { source: Source; now: number }) {
 }
 
 export function SourceCard({ graph }: { graph: string }) {
-    const { data, dataUpdatedAt, refetch } = useQuery({
+    const { data, dataUpdatedAt } = useQuery({
         queryKey: ["source", graph],
         queryFn: ({ signal }) => get<SourcePage>(`/v1/sources?graph=${encodeURIComponent(graph)}`, signal),
         placeholderData: undefined,
         refetchInterval: ({ state }) => (state.data?.sources.length ? POLL_MS : refreshMs()),
     });
-    const maySteer = useCaller().data?.right === "administer";
-    const { busy, error, run } = useAction();
+    const maySteer = useMay(graph, "main", "protect");
+    const { busy, status, run } = useAction();
     const source = data?.sources[0];
     if (!source) {
         return null;
     }
     const { behind, failure, operation, skipped, state } = source;
     const isClone = source.mode === "clone" || source.mode === "replica";
+    const steer = (label: string) => write("POST", `${graphPath(graph)}/source`, { action: label.toLowerCase() });
     const button = (label: string) =>
         maySteer && (
-            <Button
-                small
-                disabled={busy}
-                onClick={() =>
-                    void run(`${graphPath(graph)}/source`, { action: label.toLowerCase() }).then(() => refetch())
-                }
-            >
+            <Button small disabled={busy} onClick={() => void run(() => steer(label))}>
                 {label}
             </Button>
+        );
+    const question = (label: string, loss: string) =>
+        maySteer && (
+            <Confirm label={label} title={`${label} ${graph}?`} submit={label} onSubmit={() => steer(label)}>
+                <p>{loss}</p>
+            </Confirm>
         );
     const lastFailure = failure && (
         <p className={behind ? "" : "muted"}>
@@ -97,9 +100,14 @@ export function SourceCard({ graph }: { graph: string }) {
                 </p>
                 {operation && <Link to={{ view: "operations", id: operation }}>Last operation</Link>}
                 {source.mode !== "clone" && state !== "lost" && button(state === "paused" ? "Resume" : "Pause")}
-                {!isClone && state !== "lost" && button("Rebuild")}
-                {state === "paused" && failure?.code === "migration_required" && button("Migrate")}
-                {state === "paused" && failure?.code === "confirmation_required" && button("Confirm")}
+                {!isClone &&
+                    state !== "lost" &&
+                    question(
+                        "Rebuild",
+                        "The whole source is read again, and the rows that it no longer has are deleted from main.",
+                    )}
+                {state === "paused" && failure?.code === "migration_required" && question("Migrate", failure.detail)}
+                {state === "paused" && failure?.code === "confirmation_required" && question("Confirm", failure.detail)}
             </header>
             {behind && (
                 <p>
@@ -121,7 +129,7 @@ export function SourceCard({ graph }: { graph: string }) {
             )}
             {skipped.length > 0 && <p title={skipped.join("\n")}>{plural(skipped.length, "skipped row")}</p>}
             {!behind && lastFailure}
-            {error && <Failure error={error} />}
+            {status}
         </section>
     );
 }

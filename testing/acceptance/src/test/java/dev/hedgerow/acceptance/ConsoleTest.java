@@ -143,6 +143,23 @@ final class ConsoleTest {
     }
 
     @Test
+    @SystemTier
+    void formsSendOnceAndLoseNothingInABrowser() throws IOException {
+        ProcessBuilder browser = browser("forms.js");
+        Path archive = Files.createDirectory(folder.resolve("archive"));
+        List<String> flags = List.of("--archive-location", archive.toString());
+        try (var server =
+                new PackagedServer(
+                        PackagedServer.distribution(),
+                        folder.resolve("data"),
+                        Environment.system(),
+                        flags)) {
+            server.start();
+            assertThat(run(browser, List.of(server))).endsWith(PASSED);
+        }
+    }
+
+    @Test
     @LongTier
     void consoleWorksInABrowser() throws IOException {
         assertThat(run("console.js", PackagedServer.distribution())).endsWith(PASSED);
