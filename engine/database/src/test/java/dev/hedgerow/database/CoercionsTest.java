@@ -18,9 +18,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class CoercionsTest {
     private static final String SCHEMA =
             """
-            node Booking { id: I64 @key  at: DateTime @index  f: F32  real: F64  amount: Decimal(36,18) }
+            node Booking { id: I64 @key  at: DateTime @index  f: F32  real: F64  amount: Decimal(36,18)  tree: Json }
             node Other { id: I64 @key  f: F64 }
             node Visit { day: Date  f: F32 }
+            node Note { tree: Json }
             edge Of: Booking -> Other { at: DateTime }
             """;
     private static final ZonedDateTime MARCH =
@@ -37,7 +38,8 @@ final class CoercionsTest {
         session = db.createGraph("books", SCHEMA);
         session.run(
                 """
-                CREATE (:Booking {id: 1, at: $t, f: $x, real: 3.14159265358979323846, amount: -1234567890123456.78})
+                CREATE (:Booking {id: 1, at: $t, f: $x, real: 3.14159265358979323846, amount: -1234567890123456.78,
+                    tree: {a: [3.14159265358979323846]}})
                   -[:Of {at: $t}]->(:Other {id: 2, f: $x})\
                 """,
                 PARAMETERS);
@@ -85,6 +87,14 @@ final class CoercionsTest {
                 "MATCH (b:Booking) RETURN DISTINCT EXISTS { (b {f: $x}) } ORDER BY EXISTS { (b {f: $x}) }",
                 "RETURN datetime({datetime: null, timezone: 'Europe/Berlin'}) IS NULL",
                 "RETURN toFloat(3.14159265358979323846) IS :: FLOAT",
+                "MATCH (b:Booking) RETURN properties(b).f = $x AND properties(b)['f'] >= $x AND properties(b).f <= $x",
+                "MATCH (b:Booking) WITH b {.*} AS all, b {.f} AS one RETURN all.f = $x AND one.f = $x",
+                "MATCH (b:Booking) WITH b {.*, f: $x} AS m RETURN m.f = $x",
+                "MATCH (b:Booking) WITH collect({g: b.f, b: b}) AS all UNWIND all AS m RETURN m.g = $x AND m.b.f = $x",
+                "MATCH (b:Booking) RETURN CASE WHEN b.id = 1 THEN b.f ELSE null END = $x",
+                "MATCH (b:Booking {tree: {a: [3.14159265358979323846]}}) RETURN true",
+                "MATCH (b:Booking) RETURN b.tree.a[0] = 3.14159265358979323846 AND 3.14159265358979323846 IN b.tree.a",
+                "MATCH (b:Booking) RETURN b.tree.a[0] >= 3.14159265358979323846 AND b.tree.a <> [3.15]",
             })
     void holds(String query) {
         assertThat(column(query)).containsExactly(true);
@@ -112,6 +122,15 @@ final class CoercionsTest {
         }
 
         assertThat(column("MATCH (v:Visit) RETURN count(*)")).containsExactly(1L);
+    }
+
+    @Test
+    void mergeFindsALongNumberInJson() {
+        for (int run = 0; run < 2; run++) {
+            session.run("MERGE (:Note {tree: {a: 3.14159265358979323846}})");
+        }
+
+        assertThat(column("MATCH (n:Note) RETURN n.tree.a")).containsExactly(Math.PI);
     }
 
     @Test

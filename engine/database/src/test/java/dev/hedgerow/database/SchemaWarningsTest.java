@@ -73,7 +73,10 @@ final class SchemaWarningsTest {
                     """
                     r.day >= %s ; '2020-01-01' ; r.day is a DATE and '2020-01-01' is a STRING ; date('2020-01-01')
                     %s < r.start ; '2020-01-01' ; r.start is a ZONED DATETIME and ; datetime('2020-01-01')
-                    r.start >= %s ; date('2020-01-01') ; is a DATE, so >= is never true ; datetime({date: date('2020-01-01')})
+                    %s >= date('2020-01-01') ; r.start ; is a DATE, so >= is never true ; date(r.start)
+                    %s = date('2024-05-01') ; r.start ; is a DATE, so = is never true ; date(r.start)
+                    %s <= r.day ; r.start ; r.day is a DATE ; date(r.start)
+                    r.start = %s ; '2024-05-01 12:00' ; is a STRING ; datetime(replace('2024-05-01 12:00', ' ', 'T'))
                     r.start >= %s ; $naive ; $naive is a LOCAL DATETIME ; datetime({datetime: $naive})
                     r.day >= %s ; $naive ; $naive is a LOCAL DATETIME ; date($naive)
                     r.year IN %s ; $years ; an element of $years is a STRING ; [x IN $years | toInteger(x)]
@@ -116,6 +119,8 @@ final class SchemaWarningsTest {
                             MATCH (r:Race) WHERE r.year IN split('2024', ',') ; is a STRING, so they never match
                     MATCH (r:Race) WHERE r.day > '2020' + '-01-01' ; is a STRING
                     MATCH (r:Race) WHERE r.year = $years[0] ; is a STRING
+                    MATCH (r:Race {start: '2024-05-01'}) ; Write date('2024-05-01'). Write date(r.start).
+                    MATCH (r:Race {day: '1.5.2024'}) ; Write date('1.5.2024', PATTERN).
                     MATCH (r:Race) WHERE 1 IN r.tags ; an element of r.tags is a STRING and 1 is an INTEGER
                             MATCH (r:Race) WHERE r.start > date() - duration('P9000D') ; is a DATE
                             MATCH (r:Race)-->(t) WHERE t = 'Spa' ; Compare a property of t.

@@ -35,6 +35,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -217,7 +218,11 @@ final class UpdatePlanner {
         // each search must see the changes of the one before, so they share no hash table
         context.setRows(1);
         MatchPlanner.Plan search =
-                MatchPlanner.plan(context, expressions, List.of(searched(plain)), outer);
+                MatchPlanner.plan(
+                        context,
+                        expressions,
+                        List.of(withValues(plain, UpdatePlanner::asStored)),
+                        outer);
         context.setRows(rows);
         var results = new ArrayList<Slot>();
         Scope scope = outer;
@@ -234,17 +239,14 @@ final class UpdatePlanner {
         steps.add(
                 new Merge(
                         plan,
-                        creation(plain, outer, scope),
+                        creation(withValues(plain, UpdatePlanner::asWritten), outer, scope),
                         changes(merge.onCreate(), scope),
                         changes(merge.onMatch(), scope),
                         results));
         return path(pattern, scope);
     }
 
-    /**
-     * The pattern with its values as they would be stored, so that a second MERGE finds the first.
-     */
-    private static Pattern searched(Pattern pattern) {
+    private static Pattern withValues(Pattern pattern, UnaryOperator<Expression> change) {
         return new Pattern(
                 null,
                 pattern.nodes().stream()
@@ -252,7 +254,7 @@ final class UpdatePlanner {
                                 new NodePattern(
                                         each.variable(),
                                         each.labels(),
-                                        asStored(each.properties()),
+                                        withValues(each.properties(), change),
                                         each.where(),
                                         each.position()))
                         .toList(),
@@ -261,7 +263,7 @@ final class UpdatePlanner {
                                 new RelationshipPattern(
                                         each.variable(),
                                         each.types(),
-                                        asStored(each.properties()),
+                                        withValues(each.properties(), change),
                                         each.where(),
                                         each.direction(),
                                         null,
@@ -273,17 +275,29 @@ final class UpdatePlanner {
                 pattern.position());
     }
 
-    private static @Nullable Expression asStored(@Nullable Expression properties) {
+    private static @Nullable Expression withValues(
+            @Nullable Expression properties, UnaryOperator<Expression> change) {
         if (!(properties instanceof MapLiteral map)) {
             return properties;
         }
         var entries = new LinkedHashMap<>(map.entries());
-        entries.replaceAll((_, value) ->
-                value instanceof Literal
-                        ? value
-                        : new FunctionCall(
-                                FunctionLibrary.AS_STORED, false, List.of(value), Position.START));
+        entries.replaceAll((_, value) -> change.apply(value));
         return new MapLiteral(entries);
+    }
+
+    /** A value as it would be stored, so that a second MERGE finds the first. */
+    private static Expression asStored(Expression value) {
+        return value instanceof Literal
+                ? value
+                : new FunctionCall(
+                        FunctionLibrary.AS_STORED, false, List.of(value), Position.START);
+    }
+
+    /** A value without its conversion for the search: Json stores more digits than queries read. */
+    private static Expression asWritten(Expression value) {
+        return value instanceof FunctionCall call && call.name().equals(FunctionLibrary.AS_STORED)
+                ? call.arguments().getFirst()
+                : value;
     }
 
     void set(List<Clause.SetItem> items, Scope scope) {

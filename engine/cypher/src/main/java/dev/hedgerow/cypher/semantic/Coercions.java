@@ -116,7 +116,7 @@ public final class Coercions {
         note(node, all);
     }
 
-    /** The analysis loses track of a property in maps, CASE and most functions. */
+    /** The analysis loses track of a property in nested maps and in most functions. */
     private static boolean mayBeTime(Shape shape) {
         List<Shape.Type> types = types(shape);
         return types.isEmpty()
@@ -214,15 +214,14 @@ public final class Coercions {
         if (!own.isEmpty() && declared(value).size() == own.size()) {
             return Optional.empty();
         }
+        if (isJson(property)) {
+            return Optional.of(Coercion.JSON).filter(_ -> !isJson(value) && mayBeDecimal(own));
+        }
         return targets.stream()
                 .filter(type ->
                         switch (type.declared()) {
                             case TIME, "Uuid", "F32" -> true;
-                            case "F64" ->
-                                    own.isEmpty()
-                                            || own.stream()
-                                                    .anyMatch(
-                                                            each -> each.name().equals("DECIMAL"));
+                            case "F64" -> mayBeDecimal(own);
                             default -> type.name().equals("VECTOR");
                         })
                 // Another type of the same name must not see the converted value.
@@ -232,6 +231,14 @@ public final class Coercions {
                                         each -> each.equals(type) || !Mismatch.isSame(each, type)))
                 .findFirst()
                 .map(this::withinType);
+    }
+
+    private static boolean isJson(Shape shape) {
+        return (shape instanceof Shape.ListOf list ? list.element() : shape) instanceof Shape.Json;
+    }
+
+    private static boolean mayBeDecimal(List<Shape.Type> types) {
+        return types.isEmpty() || types.stream().anyMatch(each -> each.name().equals("DECIMAL"));
     }
 
     private Coercion withinType(Shape.Type target) {
@@ -270,10 +277,14 @@ public final class Coercions {
         if (coercion == null) {
             return value;
         }
-        if (value instanceof ListLiteral(var items) && !coercion.type().startsWith("Vector")) {
+        // MERGE writes the original of a value of Json, so that must stay in the tree.
+        boolean folds = !coercion.equals(Coercion.JSON);
+        if (folds
+                && value instanceof ListLiteral(var items)
+                && !coercion.type().startsWith("Vector")) {
             return new ListLiteral(items.stream().map(each -> converted(each, coercion)).toList());
         }
-        if (value instanceof Literal(Object constant)) {
+        if (folds && value instanceof Literal(Object constant)) {
             Object result = coercion.apply(constant);
             if (Objects.equals(result, constant)
                     || result instanceof Number

@@ -2,8 +2,12 @@ package dev.hedgerow.cypher.semantic;
 
 import dev.hedgerow.cypher.Notification;
 import dev.hedgerow.cypher.ast.Position;
+import dev.hedgerow.cypher.temporal.TemporalParser;
+import dev.hedgerow.cypher.temporal.TemporalType;
+import dev.hedgerow.kernel.HedgerowException;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
@@ -181,11 +185,41 @@ record Mismatch(Side left, String operator, Side right, Position position) {
         if (one.name().equals("NODE") || one.name().equals("RELATIONSHIP")) {
             return "Compare a property of %s.".formatted(left.text());
         }
+        if (one.name().contains("DATE") && other.value() instanceof String text) {
+            return parsing(one, text);
+        }
         // Strings of digits have another order than their numbers.
         boolean convertsLeft = one.name().equals("STRING") && ORDERS.contains(operator);
         return (convertsLeft ? Optional.<String>empty() : conversion(other, one).map(right::write))
                 .or(() -> conversion(one, other).map(left::write))
                 .orElse("Compare values of one type.");
+    }
+
+    /** The advice for a known string beside a date or time. */
+    private String parsing(Shape.Type time, String text) {
+        String function = Objects.requireNonNull(FROM_STRING.get(time.name()));
+        TemporalType type = function.equals("date") ? TemporalType.DATE : TemporalType.DATE_TIME;
+        if (type != TemporalType.DATE
+                && EQUALITIES.contains(operator)
+                && parses(TemporalType.DATE, text)) {
+            return right.write("date(%s)") + " " + left.write("date(%s)");
+        }
+        if (parses(type, text)) {
+            return right.write(function + "(%s)");
+        }
+        return parses(type, text.replace(' ', 'T'))
+                ? right.write(function + "(replace(%s, ' ', 'T'))")
+                : right.write(function + "(%s, PATTERN)")
+                        + " PATTERN is the form of the string, such as 'dd.MM.yyyy HH:mm'.";
+    }
+
+    private static boolean parses(TemporalType type, String text) {
+        try {
+            var _ = TemporalParser.parse(type, text);
+            return true;
+        } catch (HedgerowException _) {
+            return false;
+        }
     }
 
     /** A template of the expression that converts a value. */
@@ -198,10 +232,11 @@ record Mismatch(Side left, String operator, Side right, Position position) {
                 switch (to.name()) {
                     case "STRING" -> FROM_STRING.containsKey(from.name()) ? "toString(%s)" : null;
                     case "DATE" -> isDated ? "date(%s)" : null;
+                    // A date would become midnight, and miss the other times of its day.
                     case "ZONED DATETIME" ->
-                            from.name().equals("DATE")
-                                    ? "datetime({date: %s})"
-                                    : isDated ? "datetime({datetime: %s})" : null;
+                            from.name().equals("LOCAL DATETIME")
+                                    ? "datetime({datetime: %s})"
+                                    : null;
                     case "BOOLEAN" -> from.name().equals("INTEGER") ? "toBoolean(%s)" : null;
                     case "INTEGER" ->
                             isDated

@@ -30,6 +30,16 @@ sealed interface Shape {
 
     record ListOf(Shape element) implements Shape {}
 
+    /** A {@code Json} property, or a part of it. */
+    record Json() implements Shape {}
+
+    /**
+     * A map with values of properties.
+     *
+     * @param rest the entity whose other properties it has, or unknown
+     */
+    record MapOf(Map<String, Shape> fields, Shape rest) implements Shape {}
+
     /**
      * A parameter, or a part of it, whose type only an execution knows.
      *
@@ -89,6 +99,9 @@ sealed interface Shape {
         if (type.startsWith("[")) {
             return new ListOf(declared(type.substring(1, type.length() - 1)));
         }
+        if (type.equals("Json")) {
+            return new Json();
+        }
         String name =
                 switch (type.split("\\(", 2)[0]) {
                     case "I32", "I64", "U32", "U64" -> "INTEGER";
@@ -134,13 +147,17 @@ sealed interface Shape {
 
     /** The shape of the elements, if it is a list. */
     default Shape element() {
-        return this instanceof Given given ? given.then(Given.EACH) : UNKNOWN;
+        return switch (this) {
+            case Given given -> given.then(Given.EACH);
+            case Json _ -> this;
+            default -> UNKNOWN;
+        };
     }
 
     /** Empty if they are unknown, or those of a parameter that is null. */
     default List<Type> types(Map<String, ? extends @Nullable Object> parameters) {
         return switch (this) {
-            case Unknown _ -> List.of();
+            case Unknown _, Json _, MapOf _ -> List.of();
             case Entity entity ->
                     List.of(new Type(entity.isNode() ? "NODE" : "RELATIONSHIP", "", null));
             case Simple simple -> simple.types();
@@ -155,7 +172,7 @@ sealed interface Shape {
             case Given _ -> true;
             case Simple simple -> simple.types().stream().allMatch(each -> each.value() != null);
             case ListOf list -> list.element().isWritten();
-            case Unknown _, Entity _ -> false;
+            case Unknown _, Entity _, Json _, MapOf _ -> false;
         };
     }
 }

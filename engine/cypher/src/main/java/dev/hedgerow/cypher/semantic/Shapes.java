@@ -8,10 +8,12 @@ import dev.hedgerow.cypher.ast.Expression.Literal;
 import dev.hedgerow.cypher.ast.UnaryOperator;
 import dev.hedgerow.cypher.function.FunctionLibrary;
 import dev.hedgerow.cypher.value.Budget;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Infers the {@link Shape} of an expression that has passed its other checks. */
 record Shapes(TypeGraph schema, Budget budget) {
@@ -36,9 +38,29 @@ record Shapes(TypeGraph schema, Budget budget) {
             case Expression.Subscript(Expression target, Literal(Long _), _) ->
                     of(target, variables).element();
             case Expression.Subscript(Expression target, _, _) ->
-                    of(target, variables) instanceof Shape.ListOf list
-                            ? list.element()
-                            : Shape.UNKNOWN;
+                    switch (of(target, variables)) {
+                        case Shape.ListOf list -> list.element();
+                        case Shape.Json json -> json;
+                        default -> Shape.UNKNOWN;
+                    };
+            case Expression.MapLiteral(var entries) -> {
+                var fields = new HashMap<String, Shape>();
+                entries.forEach((name, value) -> fields.put(name, stored(of(value, variables))));
+                yield new Shape.MapOf(fields, Shape.UNKNOWN);
+            }
+            case Expression.MapProjection projection -> projected(projection, variables);
+            case Expression.CaseExpression(_, var branches, Expression otherwise) ->
+                    stored(
+                            any(
+                                    Stream.concat(
+                                                    branches.stream()
+                                                            .map(
+                                                                    Expression.CaseExpression.Branch
+                                                                            ::result),
+                                                    Stream.ofNullable(otherwise))
+                                            .filter(each -> !each.equals(new Literal(null)))
+                                            .toList(),
+                                    variables));
             case Expression.ListLiteral(var items) -> list(any(items, variables));
             case FunctionCall call -> call(call, variables);
             case BinaryOperation operation when operation.operator().isArithmetic() ->
@@ -49,6 +71,31 @@ record Shapes(TypeGraph schema, Budget budget) {
             case Expression.CountAll _ -> Shape.named("INTEGER");
             default -> Shape.UNKNOWN;
         };
+    }
+
+    private Shape projected(Expression.MapProjection projection, Variables variables) {
+        var fields = new HashMap<String, Shape>();
+        Shape rest = Shape.UNKNOWN;
+        for (Expression.MapProjection.Item item : projection.items()) {
+            if (item instanceof Expression.MapProjection.Entry(String name, Expression value)) {
+                fields.put(name, stored(of(value, variables)));
+            } else if (of(projection.target(), variables) instanceof Shape.Entity entity) {
+                rest = entity;
+            }
+        }
+        return new Shape.MapOf(fields, rest);
+    }
+
+    /** Keeps only what the schema declares. So maps are not nested, which bounds their depth. */
+    private static Shape stored(Shape shape) {
+        boolean isStored =
+                switch (shape instanceof Shape.ListOf list ? list.element() : shape) {
+                    case Shape.Entity _, Shape.Json _ -> true;
+                    case Shape.Simple(var types) ->
+                            types.stream().noneMatch(each -> each.declared().isEmpty());
+                    default -> false;
+                };
+        return isStored ? shape : Shape.UNKNOWN;
     }
 
     private static Shape constant(Object value) {
@@ -72,6 +119,9 @@ record Shapes(TypeGraph schema, Budget budget) {
     private Shape property(Shape owner, String name) {
         return switch (owner) {
             case Shape.Entity entity -> schema.property(entity, name);
+            case Shape.MapOf(var fields, Shape rest) ->
+                    fields.getOrDefault(name, property(rest, name));
+            case Shape.Json json -> json;
             case Shape.Given given when !name.equals(Shape.Given.EACH) -> given.then(name);
             default ->
                     is(owner, Shapes::isDated) && !name.matches("(?i)timezone|offset")
@@ -87,6 +137,10 @@ record Shapes(TypeGraph schema, Budget budget) {
         }
         return switch (call.name()) {
             case "min", "max", "coalesce" -> any(arguments, variables);
+            case "properties" ->
+                    any(arguments, variables) instanceof Shape.Entity entity
+                            ? new Shape.MapOf(Map.of(), entity)
+                            : Shape.UNKNOWN;
             case "collect" -> list(any(arguments, variables));
             case "head", "last" ->
                     any(arguments, variables) instanceof Shape.ListOf list

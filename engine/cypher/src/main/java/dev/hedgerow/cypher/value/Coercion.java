@@ -1,7 +1,10 @@
 package dev.hedgerow.cypher.value;
 
+import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +15,20 @@ import org.jspecify.annotations.Nullable;
  * @param conversion returns what it cannot convert unchanged
  */
 public record Coercion(String type, UnaryOperator<Object> conversion) {
+    /** Rounds the fractions in a value to floats, as which queries read those of {@code Json}. */
+    public static final Coercion JSON = new Coercion("Json", Coercion::rounded);
+
+    private static Object rounded(Object value) {
+        if (value instanceof Map<?, ?> map) {
+            var copy = new LinkedHashMap<Object, @Nullable Object>();
+            map.forEach((name, each) -> copy.put(name, JSON.apply(each)));
+            return copy;
+        }
+        return value instanceof BigDecimal number && number.scale() != 0
+                ? number.doubleValue()
+                : value;
+    }
+
     @SuppressWarnings("ReferenceEquality")
     public @Nullable Object apply(@Nullable Object value) {
         Object result =
