@@ -79,11 +79,15 @@ class Server:
             patch.setenv("HOME", str(self.home))
             return hedgerow.connect(data=self.data)
 
-    def command(self, *words: str) -> None:
-        """Runs `hedgerow` against this server."""
+    def command(self, *words: str) -> str:
+        """Runs `hedgerow` against this server, and returns its output."""
+        return self.run(DISTRIBUTION / "bin/hedgerow", *words)
+
+    def run(self, *command: str | Path) -> str:
+        """Runs a client that finds this server by its environment, and returns its output."""
         token = (self.data / "token").read_text().strip()
         given = {"HEDGEROW_URL": self.url, "HEDGEROW_TOKEN": token, "HOME": str(self.home)}
-        subprocess.run([DISTRIBUTION / "bin/hedgerow", *words], env=os.environ | given, check=True)
+        return subprocess.check_output(command, env=os.environ | given, encoding="utf-8")
 
     def kill(self) -> None:
         self.process.kill()

@@ -1,6 +1,7 @@
 """Each type, written by each route and read by each client, is equal and is found.
 
-The files are those of Polars and of the csv module, and Bolt is read by Neo4j's driver.
+The files are those of Polars and of the csv module, Bolt is read by Neo4j's driver, and the Java
+client by the command line. `PythonTest` starts the PostgreSQL that `TEST_POSTGRES` names.
 """
 
 from __future__ import annotations
@@ -13,9 +14,13 @@ import os
 import random
 import socket
 import struct
+import subprocess
 from collections.abc import Iterator
 from datetime import UTC, date, datetime, time, timedelta, timezone
 from decimal import Decimal
+from pathlib import Path
+from time import monotonic, sleep
+from urllib.parse import urlsplit
 from uuid import UUID
 from zoneinfo import ZoneInfo
 
@@ -24,7 +29,7 @@ import numpy
 import pandas
 import polars
 import pytest
-from conftest import Server
+from conftest import ROOT, Server
 
 import hedgerow
 from hedgerow._transport import Call
@@ -54,7 +59,7 @@ CASES = {
     "Offset": ("DateTime", [MOMENT.astimezone(timezone(timedelta(hours=-3, minutes=-30)))]),
     "Id": ("Uuid", [str(UUID(int=RANDOM.getrandbits(128))).upper()]),
     "Word": ("enum(a, b)", ["a", "b"]),
-    "Bytes": ("Blob", [b"\x00\xff", RANDOM.randbytes(9)]),
+    "Binary": ("Blob", [b"\x00\xff", RANDOM.randbytes(9)]),
     "Several": ("[F32]", [[0.123456789, 2.5], [1.5]]),
     "Embedding": ("Vector(3)", [[0.123456789, 0.5, -1.5], [1.5, 2.5, 3.5]]),
     "Tree": ("Json", [{"a": [1, 2.5]}, {"a": "é"}]),
@@ -67,8 +72,30 @@ ROUTES = ("literal", "parameter", "mutation", "csv", "parquet", "frame")
 #: An open graph has no such values.
 REFUSED_IF_OPEN = ("Huge", "Exact", "Tree")
 #: CSV does not show these types to an open graph, and neither has an offset or Parquet these.
-NOT_IN_OPEN_CSV = ("Huge", "Exact", "Tree", "Bytes", "Clock", "Span", "Place", "Berlin")
+NOT_IN_OPEN_CSV = ("Huge", "Exact", "Tree", "Binary", "Clock", "Span", "Place", "Berlin")
 NOT_IN_PARQUET = ("Tree", "Offset", "Span", "Place", "Clock")
+POSTGRES = os.environ.get("TEST_POSTGRES")
+#: The column of PostgreSQL for each type of the schema.
+SQL_TYPES = {
+    "String": "text",
+    "Bool": "boolean",
+    "I32": "integer",
+    "I64": "bigint",
+    "U32": "bigint",
+    "U64": "numeric(20,0)",
+    "F32": "real",
+    "F64": "double precision",
+    "Decimal(36,18)": "numeric(36,18)",
+    "Date": "date",
+    "DateTime": "timestamptz",
+    "Uuid": "uuid",
+    "enum(a, b)": "ab",
+    "Blob": "bytea",
+    "[F32]": "real[]",
+    "Vector(3)": "real[]",
+    "Json": "jsonb",
+}
+EVERYTHING = "MATCH (n) RETURN n.id AS id, n.v AS v"
 
 
 @pytest.fixture(scope="module")
@@ -78,10 +105,24 @@ def served(tmp_path_factory) -> Iterator[tuple[Server, hedgerow.Client, int]]:
     (home / "files").mkdir()
     with socket.create_server(("127.0.0.1", 0)) as free:
         port = free.getsockname()[1]
-    server = Server(home, "--bolt-port", str(port), "--source-locations", str(home / "files"))
+    flags = ["--bolt-port", str(port), "--source-locations", str(home / "files")]
+    if POSTGRES:
+        flags += "--source-hosts", urlsplit(POSTGRES).netloc.partition("@")[2]
+    server = Server(home, *flags)
     with server.connect() as db:
         yield server, db, port
     server.kill()
+
+
+@pytest.fixture(scope="module")
+def typescript(tmp_path_factory) -> Path:
+    """The compiled TypeScript client."""
+    folder = tmp_path_factory.mktemp("typescript")
+    (folder / "package.json").write_text('{"type": "module"}')
+    compiler, project = ROOT / "server/console/node_modules/.bin/tsc", ROOT / "clients/typescript"
+    options = "--noEmit", "false", "--noCheck", "--outDir", folder
+    subprocess.run([compiler, "--project", project, *options], check=True)
+    return folder / "index.js"
 
 
 def literal(value):
@@ -152,7 +193,7 @@ def applies(name, route, is_open):
     if CASES[name][0] is None and not is_open:
         return False
     if route == "literal":
-        return name not in ("Bytes", "Huge") and not (is_open and name == "Exact")
+        return name not in ("Binary", "Huge") and not (is_open and name == "Exact")
     if route == "csv":
         return not is_open or name not in NOT_IN_OPEN_CSV
     if route == "parquet" and is_open and name == "Berlin":
@@ -179,22 +220,61 @@ def normal(name, value, is_open):
     return {"Id": str.lower, "Exact": Decimal, "Huge": int}.get(name, lambda same: same)(value)
 
 
-def check_found(graph, name, row, route):
+def parsed(name, value):
+    """A value that JSON lacks, from its text in the output of a client."""
+    match CASES[name][1][0]:
+        case datetime():
+            return datetime.fromisoformat(value.removesuffix("[Europe/Berlin]"))
+        case date() | time() as example:
+            return example.fromisoformat(value)
+        case timedelta():
+            return hedgerow.Duration.parse(value)
+        case bytes():
+            return base64.b64decode(value)
+        case hedgerow.Point():
+            return hedgerow.Point(value[0], tuple(value[1:]))
+    return value
+
+
+def check_read(served, typescript, graph, written, is_open, **others):
+    """Each client reads the values of ``written``, which has the case and the value of each id."""
+    server, _, port = served
+    token = (server.data / "token").read_text().strip()
+    with neo4j.GraphDatabase.driver(f"bolt://127.0.0.1:{port}", auth=("", token)) as driver:
+        over_bolt = driver.execute_query(EVERYTHING, database_=graph.name).records
+    readers = {"python": graph.query(EVERYTHING).rows, "bolt": over_bolt, **others}
+    script = Path(__file__).with_name("round_trips.mjs")
+    for reader, output in {
+        "typescript": server.run("node", script, typescript, graph.name, EVERYTHING),
+        "java": server.command("query", graph.name, EVERYTHING, "--format", "jsonl"),
+    }.items():
+        rows = map(json.loads, output.strip().split("\n"))
+        readers[reader] = [(row["id"], parsed(written[row["id"]][0], row["v"])) for row in rows]
+
+    def compared(rows):
+        return {id: normal(written[id][0], value, is_open) for id, value in rows}
+
+    expected = compared((id, value) for id, (_, value) in written.items())
+    for reader, rows in readers.items():
+        assert compared(rows) == expected, reader
+
+
+def check_found(graph, name, row, route, *, merges=True):
     """Each way to find the original value gives exactly its row."""
     for value in ("$v", *([literal(row["v"])] if applies(name, "literal", False) else [])):
         tests = [f"n.v = {value}", f"n.v IN [{value}]", f"n.v >= {value} AND n.v <= {value}"]
         for query in (
             *(f"MATCH (n:{name} {{route: $route}}) WHERE {each}" for each in tests),
             f"MATCH (n:{name} {{route: $route, v: {value}}})",
-            f"MERGE (n:{name} {{route: $route, v: {value}}})",
+            *([f"MERGE (n:{name} {{route: $route, v: {value}}})"] if merges else []),
         ):
             found = graph.query(query + " RETURN n.id", row)
             assert (found.rows, found.warnings) == ([(row["id"],)], ()), (route, query, row)
 
 
 @pytest.mark.parametrize("is_open", [False, True])
-def test_written_value_is_equal_and_found(served, is_open, tmp_path):
-    server, db, port = served
+def test_written_value_is_equal_and_found(served, typescript, is_open, tmp_path):
+    server, db, _ = served
     schema = "\n".join(
         f"node {name} {{ id: I64 @key  route: String  v: {type} }}"
         for name, (type, _) in CASES.items()
@@ -214,29 +294,73 @@ def test_written_value_is_equal_and_found(served, is_open, tmp_path):
                 written[row["id"]] = name, row["v"]
                 check_found(graph, name, row, route)
 
-    everything = "MATCH (n) RETURN n.id, n.v"
-    token = (server.data / "token").read_text().strip()
-    with neo4j.GraphDatabase.driver(f"bolt://127.0.0.1:{port}", auth=("", token)) as driver:
-        over_bolt = driver.execute_query(everything, database_=graph.name).records
-    readers = {"python": graph.query(everything).rows, "bolt": over_bolt}
+    exports = {}
     for format in ("jsonl", "parquet", "csv"):
         target = tmp_path / ("all.jsonl" if format == "jsonl" else format)
         graph.export(target, format=format)
-        readers[format] = reloaded(server, db, f"{graph.name}-{format}", target, graph, everything)
-
-    def compared(rows):
-        return {id: normal(written[id][0], value, is_open) for id, value in rows}
-
-    expected = compared((id, value) for id, (_, value) in written.items())
-    for reader, rows in readers.items():
-        assert compared(rows) == expected, reader
+        exports[format] = reloaded(server, db, f"{graph.name}-{format}", target, graph)
+    check_read(served, typescript, graph, written, is_open, **exports)
 
 
-def reloaded(server, db, name, export, original, query):
+def reloaded(server, db, name, export, original):
     """The rows of a graph that the command has loaded from an export."""
     copy = db.create_graph(name, None if original.name == "loose" else original.schema().text)
     server.command("load", name, str(export))
-    return copy.query(query).rows
+    return copy.query(EVERYTHING).rows
+
+
+def sql(statements):
+    password = {"PGPASSWORD": os.environ["TEST_POSTGRES_PASSWORD"], "PGCLIENTENCODING": "UTF8"}
+    command = "psql", "--no-psqlrc", "--quiet", "--set=ON_ERROR_STOP=1", POSTGRES
+    subprocess.run(command, input=";".join(statements).encode(), env=os.environ | password, check=True)
+
+
+def sql_literal(value):
+    match value:
+        case bytes():
+            return f"'\\x{value.hex()}'"
+        case list():
+            return f"ARRAY{value}"
+    return "'" + cell(value).replace("'", "''") + "'"
+
+
+@pytest.mark.skipif(not POSTGRES, reason="TEST_POSTGRES names no database")
+def test_values_of_postgres_are_equal_and_found(served, typescript):
+    db = served[1]
+    columns = {name: SQL_TYPES[type] for name, (type, _) in CASES.items() if type}
+    sql(
+        [
+            "CREATE TYPE ab AS ENUM ('a', 'b')",
+            *(
+                f'CREATE TABLE "{name}" (id bigint PRIMARY KEY, route text, v {type})'
+                for name, type in columns.items()
+            ),
+        ]
+    )
+    graph = db.create_graph("followed", "typed")
+    written = {}
+    for route in ("snapshot", "log"):
+        rows = [(name, value) for name in columns for value in CASES[name][1]]
+        added = dict(enumerate(rows, len(written)))
+        written |= added
+        inserts = (
+            f"""INSERT INTO "{name}" VALUES ({id}, '{route}', {sql_literal(value)})"""
+            for id, (name, value) in added.items()
+        )
+        sql(["BEGIN", *inserts, "COMMIT"])
+        if route == "snapshot":
+            upstream = hedgerow.Upstream(POSTGRES, os.environ["TEST_POSTGRES_PASSWORD"], "follow")
+            source = db.sources.wait(db.sources.add(graph.name, upstream))
+            assert source.state == "fresh", source
+        deadline = monotonic() + 60
+        while graph.query("MATCH (n) RETURN count(*)").scalar() < len(written):
+            assert monotonic() < deadline, db.sources.get(graph.name)
+            sleep(0.05)
+        for id, (name, value) in added.items():
+            # The rows of a source are read-only.
+            check_found(graph, name, {"id": id, "route": route, "v": value}, route, merges=False)
+
+    check_read(served, typescript, graph, written, False)
 
 
 def test_values_of_a_source_are_equal_and_found(served):
@@ -274,6 +398,16 @@ def test_command_keeps_the_digits_of_a_decimal(served):
         server.command("query", "ledger", create, "-p", f"a={amount}", "--format", "csv")
 
     assert graph.query("MATCH (e) RETURN e.amount AS a ORDER BY a").column("a") == sorted(amounts)
+
+
+def test_merge_stores_and_finds_the_digits_in_json(served, tmp_path):
+    graph = served[1].create_graph("trees", "node Tree { v: Json }")
+    pi = Decimal("3.14159265358979323846")
+    for _ in range(2):
+        graph.query("MERGE (:Tree {v: {a: $pi}})", {"pi": pi})
+
+    graph.export(tmp_path / "all.jsonl", format="jsonl")
+    assert (tmp_path / "all.jsonl").read_text().count(str(pi)) == 1
 
 
 def test_load_into_an_open_graph_rounds_no_digits(served):

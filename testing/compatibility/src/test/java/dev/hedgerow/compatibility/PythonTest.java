@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.hedgerow.harness.LongTier;
+import dev.hedgerow.harness.Postgres;
 import dev.hedgerow.harness.Repository;
 import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.packagedserver.PackagedServer;
@@ -54,11 +55,16 @@ final class PythonTest {
         builder.environment()
                 .put("HEDGEROW_DISTRIBUTION", PackagedServer.distribution().toString());
 
-        Process process = builder.start();
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        try (Postgres postgres = Postgres.start()) {
+            builder.environment().put("TEST_POSTGRES", postgres.address("postgres"));
+            builder.environment().put("TEST_POSTGRES_PASSWORD", Postgres.PASSWORD);
+            Process process = builder.start();
+            String output =
+                    new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
-        System.out.println(output);
-        assertThat(process.waitFor()).as(output).isZero();
+            System.out.println(output);
+            assertThat(process.waitFor()).as(output).isZero();
+        }
     }
 
     private static String read(Path file) {
