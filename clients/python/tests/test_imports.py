@@ -1,6 +1,11 @@
+import zipfile
+from datetime import UTC, datetime
+from decimal import Decimal
 from pathlib import Path
 from typing import Any
+from zoneinfo import ZoneInfo
 
+import polars
 import pytest
 from conftest import ROOT
 from test_interchange import _run_with_pyarrow
@@ -183,3 +188,66 @@ def test_options_skip_titles_and_read_dates(db: hedgerow.Client, tmp_path: Path)
     db.import_files("titled", file, skip_lines=1, skip_totals=True, date_formats=formats)
 
     assert db.graph("titled").query("MATCH (s) RETURN s.id, s.opened.month").rows == [(1, 3)]
+
+
+@pytest.mark.parametrize("is_open", [False, True])
+def test_times_without_a_zone_get_a_note_or_the_chosen_zone(db, tmp_path, caplog, is_open) -> None:
+    seen = datetime(2026, 7, 1, 9, 5)
+    frame = polars.DataFrame({"id": [1], "seen": [seen], "sent": [seen.replace(tzinfo=UTC)]})
+    frame.write_parquet(tmp_path / "visits.parquet")
+    for number, (zone, hour) in enumerate([(None, 9), (ZoneInfo("Europe/Berlin"), 7)] * 2):
+        name = f"zoned-{int(is_open)}-{number}"
+        options = {"time_zone": zone} | ({"at": "main"} if is_open else {})
+        if is_open:
+            db.create_graph(name)
+        if number < 2:
+            notes = db.import_files(name, tmp_path, **options).notes
+        else:
+            notes = db.import_frames(name, {"visits": frame}, **options).notes
+
+        assert db.graph(name).query("MATCH (v) RETURN v.seen.hour, v.sent.hour").rows == [(hour, 9)]
+        assert ["seen has times without a zone" in each for each in notes] == [True] * (not zone)
+    assert "read as UTC" in caplog.text
+
+
+def test_parts_with_other_scales_stay_decimals(db: hedgerow.Client, tmp_path: Path) -> None:
+    prices = {(10, 2): Decimal("12345678.10"), (5, 3): Decimal("0.125")}
+    (tmp_path / "sales").mkdir()
+    for number, (digits, price) in enumerate(prices.items()):
+        column = polars.Series([price], dtype=polars.Decimal(*digits))
+        frame = polars.DataFrame({"id": [number], "n": column})
+        frame.write_parquet(tmp_path / f"sales/part-{number}.parquet")
+
+    assert "n: Decimal(11,3)" in db.import_files("scales", tmp_path).schema
+    assert db.graph("scales").query("MATCH (s) RETURN sum(s.n)").scalar() == sum(prices.values())
+
+
+@pytest.mark.parametrize(
+    ("number", "files", "note"),
+    [
+        (0, ["sales/2025/part-0.csv", "sales/2026/part-0.csv"], "COLUMN=VALUE"),
+        (1, ["sales/north/part-0.csv", "sales/south/part-0.csv"], "COLUMN=VALUE"),
+        (2, ["sales/north/rows.csv", "sales/south/rows.csv"], "COLUMN=VALUE"),
+        (3, ["sales/y=2025/part-0.csv", "sales/y=2026/part-0.csv"], None),
+    ],
+)
+def test_partitions_without_a_column_get_a_note(db, server, tmp_path, number, files, note) -> None:
+    folder = server.home / "exports" / tmp_path.name
+    for id, file in enumerate(files):
+        (folder / file).parent.mkdir(parents=True)
+        (folder / file).write_text(f"id,n\n{id},5\n")
+
+    imported = db.import_files(f"unnamed-{number}", folder)
+
+    for notes in imported.notes, db.sources.plan(hedgerow.Upstream(str(folder))).notes:
+        assert [note in each for each in notes] == ([True] if note else [])
+
+
+def test_hidden_file_of_an_archive_gets_a_note(db: hedgerow.Client, tmp_path: Path) -> None:
+    with zipfile.ZipFile(tmp_path / "shop.zip", "w") as archive:
+        for name in "items.csv", "_more.csv":
+            archive.writestr(name, "id,n\n1,5\n")
+
+    (note,) = db.import_files("zipped-hidden", tmp_path / "shop.zip").notes
+
+    assert note.startswith("shop.zip: Left out 1 hidden file, such as _more.csv")

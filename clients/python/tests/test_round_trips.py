@@ -312,7 +312,8 @@ def reloaded(server, db, name, export, original):
 def sql(statements):
     password = {"PGPASSWORD": os.environ["TEST_POSTGRES_PASSWORD"], "PGCLIENTENCODING": "UTF8"}
     command = "psql", "--no-psqlrc", "--quiet", "--set=ON_ERROR_STOP=1", POSTGRES
-    subprocess.run(command, input=";".join(statements).encode(), env=os.environ | password, check=True)
+    script = ";".join(statements).encode()
+    subprocess.run(command, input=script, env=os.environ | password, check=True)
 
 
 def sql_literal(value):

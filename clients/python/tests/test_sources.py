@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import json
-from datetime import timedelta
+from datetime import date, timedelta
 from pathlib import Path
 
 import pytest
@@ -77,3 +77,27 @@ def test_apply_creates_a_graph_with_its_source_and_asks_before_another_address(
     assert db.apply("deploy*", tmp_path, confirm=True).wait().output["changed"] == 1
     rows = db.graph("deployed").query("MATCH (i:Item) RETURN i.n, i.note")
     assert [(row[0], row[1]) for row in rows] == [(1, None)]
+
+
+def test_source_has_notes_and_takes_date_options(server: Server, db: hedgerow.Client) -> None:
+    folder = server.home / "exports" / "dated"
+    folder.mkdir()
+    (folder / "visits.csv").write_text("id,seen,paid_on\n1,2026-07-01 09:05,46096\n")
+    (folder / "shops.csv").write_text("shop_id,opened\n7,3/15/26\n")
+    (folder / "_late.csv").write_text("id\n2\n")
+    upstream = hedgerow.Upstream(str(folder))
+    notes = "\n".join(db.sources.plan(upstream).notes)
+    assert "1 hidden file, such as _late.csv" in notes
+    assert '{"timeZone": "ZONE"} in a file _import.json' in notes
+    assert '{"dateFormats": {"COLUMN": "excel"}} in a file _import.json' in notes
+
+    (folder / "_import.json").write_text('{"dateFormats": {"closed": "M/d/yy"}}')
+    with pytest.raises(hedgerow.InvalidRequestError, match="must name columns of the files"):
+        db.sources.plan(upstream)
+    options = {"timeZone": "Europe/Berlin", "dateFormats": {"opened": "M/d/yy", "paid_on": "excel"}}
+    (folder / "_import.json").write_text(json.dumps(options))
+    graph = db.create_graph("dated", "typed")
+    assert db.sources.wait(db.sources.add("dated", upstream)).state == "fresh"
+
+    found = graph.query("MATCH (v:Visit), (s:Shop) RETURN v.seen.hour, v.paid_on, s.opened")
+    assert found.rows == [(7, date(2026, 3, 15), date(2026, 3, 15))]

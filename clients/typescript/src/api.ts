@@ -1183,10 +1183,12 @@ export interface FileChoice {
     padShortRows?: boolean;
     /** The number of lines above the header of a CSV file; by default, a title there is an error */
     skipLines?: number;
-    /** Whether the rows of a CSV file that begin with a word such as Total are left out; by default, it is an error if the last row does */
+    /** Whether the rows of a CSV file with a label such as Total or North Total are left out; by default, such a row is an error */
     skipTotals?: boolean;
-    /** By column, the pattern of its dates, such as `d/M/yy` or `dd-MMM-yyyy HH:mm` */
+    /** By column, the pattern of its dates, such as `d/M/yy` or `dd-MMM-yyyy HH:mm`; or `excel` or `excel-time` for Excel's serial numbers */
     dateFormats?: Record<string, string>;
+    /** The time zone of the times without an offset, such as `Europe/Berlin`; by default they are read as UTC, with a note */
+    timeZone?: string;
 }
 
 /** A search by property values. */
@@ -1474,6 +1476,8 @@ export interface ImportProposal {
     losses: RowProblem[];
     /** Files without rows, and those for which the schema has no type */
     unused: string[];
+    /** What the import assumes or leaves out, and how to change that, such as times without a zone */
+    notes: string[];
     /** Cypher queries for the graph, the best ones first */
     queries: string[];
     /** The first rows of each file, for up to 200 files */

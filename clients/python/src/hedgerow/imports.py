@@ -10,6 +10,7 @@ from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from pathlib import Path
 from typing import IO, Any, Literal, TypedDict
+from zoneinfo import ZoneInfo
 
 from ._json import build
 from ._schemas import schema_text
@@ -57,9 +58,11 @@ class ImportOptions(TypedDict, total=False):
         nulls: Words that mean null in every column, also in strings.
         decimal_mark: The decimal separator, for ambiguous numbers such as 1.605.
         date_order: Whether 01/02/2026 is in February (``dmy``) or January (``mdy``).
-        date_formats: By table and column, the pattern of its dates, such as ``d/M/yy``.
+        date_formats: By table and column, the pattern of its dates, such as ``d/M/yy``, or
+            ``excel`` or ``excel-time`` for serial numbers.
+        time_zone: The zone of times without one, such as ``Europe/Berlin``. Default: UTC.
         skip_lines: The number of lines above the header of CSV files, such as a title.
-        skip_totals: Whether to omit the rows of CSV files that begin with a word such as Total.
+        skip_totals: Whether to omit the rows of CSV files with a label such as North Total.
         skip_bad_rows: Omits rows that cannot be read, or lack their key or an end, and counts
             them in ``problems``.
         pad_short_rows: Reads the fields that a row of a CSV file lacks as null.
@@ -94,6 +97,7 @@ class ImportOptions(TypedDict, total=False):
     decimal_mark: Literal["point", "comma"]
     date_order: Literal["dmy", "mdy"]
     date_formats: Mapping[str, Mapping[str, str]]
+    time_zone: str | ZoneInfo
     skip_lines: int
     skip_totals: bool
     skip_bad_rows: bool
@@ -198,6 +202,7 @@ def file_choices(
         raise InvalidRequestError(message, code="invalid_request")
     shared = _body(
         dateOrder=given.get("date_order"),
+        timeZone=str(given["time_zone"]) if "time_zone" in given else None,
         skipBadRows=given.get("skip_bad_rows") or None,
         padShortRows=given.get("pad_short_rows") or None,
     )
@@ -261,6 +266,8 @@ def run_import(
             transport.json(Call("PUT", address + part, route | origin, content=content))
         call = Call("POST", address + "/proposal", route, body=route | choices)
         proposal = await_written(call, transport, f"read {graph}", progress)
+        for note in proposal.get("notes", ()):
+            logging.getLogger("hedgerow").warning("%s", note)
         call = Call("POST", address + "/load", route, body=load, key=new_key())
         return build(Import, proposal | await_written(call, transport, f"import {graph}", progress))
     finally:

@@ -695,6 +695,8 @@ class Import:
     schema: str = ""
     #: Rows that cannot be loaded as they are
     problems: tuple[RowProblem, ...] = ()
+    #: What the import assumes or leaves out, and how to change that, such as times without a zone
+    notes: tuple[str, ...] = ()
     #: The id of the review; absent for a new graph, with ``on``, and if the import changes nothing.
     #: If the same files and options already wait in a review, it is that one, and ``written`` is
     #: ``replayed``

@@ -126,10 +126,12 @@ public final class Import {
      *     such a row is an error
      * @param skipLines the number of lines above the header of a CSV file; by default, a title
      *     there is an error
-     * @param skipTotals whether the rows of a CSV file that begin with a word such as Total are
-     *     left out; by default, it is an error if the last row does
+     * @param skipTotals whether the rows of a CSV file with a label such as Total or North Total
+     *     are left out; by default, such a row is an error
      * @param dateFormats by column, the pattern of its dates, such as {@code d/M/yy} or {@code
-     *     dd-MMM-yyyy HH:mm}
+     *     dd-MMM-yyyy HH:mm}; or {@code excel} or {@code excel-time} for Excel's serial numbers
+     * @param timeZone the time zone of the times without an offset, such as {@code Europe/Berlin};
+     *     by default they are read as UTC, with a note
      */
     public record FileChoice(
             Optional<String> type,
@@ -146,7 +148,8 @@ public final class Import {
             Optional<Boolean> padShortRows,
             Optional<Integer> skipLines,
             Optional<Boolean> skipTotals,
-            Optional<Map<String, String>> dateFormats) {
+            Optional<Map<String, String>> dateFormats,
+            Optional<String> timeZone) {
         /** The choice of a separator, and of nothing else. */
         public static FileChoice separatedBy(String separator) {
             return new FileChoice(
@@ -157,6 +160,7 @@ public final class Import {
                     Optional.empty(),
                     Optional.empty(),
                     Optional.of(separator),
+                    Optional.empty(),
                     Optional.empty(),
                     Optional.empty(),
                     Optional.empty(),

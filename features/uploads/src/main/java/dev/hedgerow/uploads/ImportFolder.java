@@ -39,6 +39,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
@@ -73,6 +74,9 @@ final class ImportFolder implements AutoCloseable {
 
     /** For each file that came in an archive, the name of that. */
     private final Map<String, String> archives = new HashMap<>();
+
+    /** By archive, which of its files are left out. */
+    private final Map<String, String> notes = new TreeMap<>();
 
     /** For each file that came with one, its path at the caller. */
     private final Map<String, String> origins = new HashMap<>();
@@ -300,6 +304,7 @@ final class ImportFolder implements AutoCloseable {
     /** Removes a file, or those of an archive. */
     private void remove(String name) {
         received.remove(name);
+        notes.remove(name);
         for (String each : List.copyOf(files.keySet())) {
             if (each.equals(name) || name.equals(archives.get(each))) {
                 files.remove(each);
@@ -314,7 +319,9 @@ final class ImportFolder implements AutoCloseable {
         Path archive = stored(sent);
         Path folder = path.resolve("unpacked");
         try {
-            List<Path> unpacked = ZipArchive.unpack(archive, folder, room, this::checkOpen);
+            List<Path> unpacked =
+                    ZipArchive.unpack(
+                            archive, folder, room, note -> notes.put(sent, note), this::checkOpen);
             requireRoom(unpacked.size());
             var names = new LinkedHashMap<String, Path>();
             for (Path each : unpacked) {
@@ -339,6 +346,11 @@ final class ImportFolder implements AutoCloseable {
             DurableFiles.delete(folder);
             DurableFiles.delete(archive);
         }
+    }
+
+    /** Which files of the archives are left out. */
+    List<String> notes() {
+        return use(() -> List.copyOf(notes.values()));
     }
 
     /** The name of the archive in which a file came. */
@@ -425,7 +437,10 @@ final class ImportFolder implements AutoCloseable {
     List<Path> paths() {
         List<String> data =
                 files.keySet().stream()
-                        .filter(name -> name.startsWith("_") || !ZipArchive.isLeftOut(name))
+                        .filter(name ->
+                                name.startsWith("_")
+                                        || Parts.isHiddenData(name)
+                                        || !ZipArchive.isLeftOut(name))
                         .toList();
         return (data.isEmpty() ? files.keySet() : data).stream().map(this::stored).toList();
     }
@@ -477,6 +492,7 @@ final class ImportFolder implements AutoCloseable {
                 files.clear();
                 origins.clear();
                 archives.clear();
+                notes.clear();
                 received.clear();
                 DurableFiles.delete(path);
             }

@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param problems rows that cannot be loaded as they are
  * @param losses the problems by which a load would drop or guess values
  * @param unused files without rows, and those for which the schema has no type
+ * @param notes what the import assumes or leaves out, and how to change that, such as times without
+ *     a zone
  * @param queries Cypher queries for the graph, the best ones first
  * @param samples the first rows of each file, for up to 200 files
  * @param graph in place of tables, for files that describe a graph
@@ -26,6 +28,7 @@ public record ImportProposal(
         List<RowProblem> problems,
         List<RowProblem> losses,
         List<String> unused,
+        List<String> notes,
         List<String> queries,
         Map<String, List<Map<String, @Nullable Object>>> samples,
         Optional<Import.ProposedGraph> graph,

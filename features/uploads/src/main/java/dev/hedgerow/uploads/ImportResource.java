@@ -341,6 +341,7 @@ final class ImportResource {
                 List.of(),
                 List.of(),
                 List.of(),
+                folder.notes(),
                 QUERIES,
                 Map.of(),
                 Optional.of(graph),
@@ -415,6 +416,7 @@ final class ImportResource {
                 proposal.problems(),
                 proposal.losses(),
                 proposal.unused(),
+                Stream.concat(folder.notes().stream(), proposal.notes().stream()).toList(),
                 proposal.queries(),
                 samples,
                 Optional.empty(),
@@ -508,7 +510,8 @@ final class ImportResource {
                 choice.flatMap(FileChoice::padShortRows).orElse(false),
                 choice.flatMap(FileChoice::skipLines),
                 choice.flatMap(FileChoice::skipTotals),
-                choice.flatMap(FileChoice::dateFormats).orElse(Map.of()));
+                choice.flatMap(FileChoice::dateFormats).orElse(Map.of()),
+                choice.flatMap(FileChoice::timeZone).map(Dialect::zone));
     }
 
     private Reply load(Call call, LoadImportRequest request) {

@@ -9,6 +9,7 @@ import dev.hedgerow.imports.Dialect;
 import dev.hedgerow.imports.InputFile;
 import dev.hedgerow.imports.ProposedTable;
 import java.nio.charset.Charset;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +40,8 @@ record TableOptions(
         List<StoredAnswer> answers,
         @JsonInclude(NON_EMPTY) Optional<Integer> skipLines,
         @JsonInclude(NON_EMPTY) Optional<Boolean> skipTotals,
-        @JsonInclude(NON_EMPTY) Map<String, String> dateFormats) {
+        @JsonInclude(NON_EMPTY) Map<String, String> dateFormats,
+        @JsonInclude(NON_EMPTY) Optional<String> timeZone) {
     TableOptions {
         // As in all metadata, a missing field has its default (decision 0169).
         answers = new ArrayList<>(Objects.requireNonNullElse(answers, List.of()));
@@ -100,7 +102,8 @@ record TableOptions(
                 earlier.map(TableOptions::answers).orElse(List.of()),
                 dialect.skipLines(),
                 dialect.skipTotals(),
-                dateFormats);
+                dateFormats,
+                first.dialect().timeZone().map(ZoneId::getId));
     }
 
     boolean statesKey() {
@@ -127,7 +130,8 @@ record TableOptions(
                         own.padShortRows(),
                         own.skipLines().or(() -> skipLines),
                         own.skipTotals().or(() -> skipTotals),
-                        own.dateFormats());
+                        own.dateFormats(),
+                        own.timeZone().or(() -> timeZone.map(Dialect::zone)));
         InputFile read =
                 own.isForCsv() ? file.with(file.choice(), dialect) : file.withShared(dialect);
         var formats = new TreeMap<>(dateFormats);

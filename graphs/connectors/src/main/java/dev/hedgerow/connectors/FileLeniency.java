@@ -10,28 +10,39 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Violation;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
- * The options of {@code hedgerow import} that accept a loss, from a file beside those of a source.
+ * The options of {@code hedgerow import} that accept a loss or say how files are written, from a
+ * file beside those of a source.
  *
  * @param nulls words that mean null
+ * @param dateFormats by column, for each file that has it
  */
 record FileLeniency(
         boolean skipBadRows,
         boolean padShortRows,
         List<String> nulls,
         Optional<Integer> skipLines,
-        Optional<Boolean> skipTotals) {
-    private static final String FILE = "_import.json";
+        Optional<Boolean> skipTotals,
+        Map<String, String> dateFormats,
+        Optional<ZoneId> timeZone) {
+    static final String FILE = "_import.json";
     private static final int BYTES_MAX = 64 << 10;
     private static final String SKIP = "skipBadRows";
     private static final String PAD = "padShortRows";
     private static final String NULLS = "nulls";
     private static final String LINES = "skipLines";
     private static final String TOTALS = "skipTotals";
+    private static final String DATES = "dateFormats";
+    private static final String ZONE = "timeZone";
 
     /** Accepts nothing without that file. Fails with INVALID_REQUEST for an invalid one. */
     static FileLeniency read(Location location, List<Location.File> listing) {
@@ -56,12 +67,22 @@ record FileLeniency(
                         case NULLS ->
                                 value instanceof List<?> words
                                         && words.stream().allMatch(String.class::isInstance);
+                        case DATES ->
+                                value instanceof Map<?, ?> formats
+                                        && formats.values().stream()
+                                                .allMatch(String.class::isInstance);
+                        case ZONE -> value instanceof String;
                         default -> false;
                     };
             if (!isValid) {
                 throw invalid("an invalid field '%.40s'".formatted(name));
             }
         });
+        var formats = new TreeMap<String, String>();
+        if (fields.get(DATES) instanceof Map<?, ?> given) {
+            given.forEach((column, pattern) ->
+                    formats.put(String.valueOf(column), String.valueOf(pattern)));
+        }
         return new FileLeniency(
                 fields.get(SKIP) instanceof Boolean skips && skips,
                 fields.get(PAD) instanceof Boolean pads && pads,
@@ -69,14 +90,16 @@ record FileLeniency(
                         ? words.stream().map(String::valueOf).toList()
                         : List.of(),
                 Optional.ofNullable((Long) fields.get(LINES)).map(Long::intValue),
-                Optional.ofNullable((Boolean) fields.get(TOTALS)));
+                Optional.ofNullable((Boolean) fields.get(TOTALS)),
+                formats,
+                Optional.ofNullable((String) fields.get(ZONE)).map(Dialect::zone));
     }
 
     private static HedgerowException invalid(String found) {
         return HedgerowException.of(
                 Failure.INVALID_REQUEST,
-                "%s must be an object with the optional booleans '%s', '%s' and '%s', the count '%s' and the list of strings '%s', got %s: correct it"
-                        .formatted(FILE, SKIP, PAD, TOTALS, LINES, NULLS, found));
+                "%s must be an object with the optional booleans '%s', '%s' and '%s', the count '%s', the string '%s', the list of strings '%s' and the object of strings '%s', got %s: correct it"
+                        .formatted(FILE, SKIP, PAD, TOTALS, LINES, ZONE, NULLS, DATES, found));
     }
 
     InputFile input(Path file, InputFile.Progress progress) {
@@ -92,7 +115,35 @@ record FileLeniency(
                                 padShortRows,
                                 skipLines,
                                 skipTotals,
-                                Map.of()));
+                                Map.of(),
+                                timeZone));
+    }
+
+    /**
+     * Gives each file the patterns of its columns. Fails with INVALID_REQUEST if none has one of
+     * them.
+     */
+    List<InputFile> withDateFormats(List<InputFile> files) {
+        if (dateFormats.isEmpty()) {
+            return files;
+        }
+        var unused = new TreeSet<>(dateFormats.keySet());
+        var result = new ArrayList<InputFile>();
+        for (InputFile file : files) {
+            var own = new TreeMap<>(dateFormats);
+            Set<String> names = file.names(found -> found.containsAll(dateFormats.keySet()));
+            own.keySet().retainAll(names);
+            // A file without rows does not show its columns.
+            unused.removeIf(column -> names.isEmpty() || names.contains(column));
+            result.add(file.with(file.choice(), file.dialect().with(List.of(), own)));
+        }
+        if (!unused.isEmpty()) {
+            throw HedgerowException.of(
+                    Failure.INVALID_REQUEST,
+                    "'%s' in %s must name columns of the files, got '%.100s': correct it"
+                            .formatted(DATES, FILE, unused.first()));
+        }
+        return result;
     }
 
     /** How to accept one of {@link dev.hedgerow.imports.Proposal#unaccepted}. */
@@ -140,6 +191,14 @@ record FileLeniency(
                         failure.failure(),
                         "Cannot read the files of the source: " + all.getFirst(),
                         all);
+    }
+
+    /** The same in one of {@link dev.hedgerow.imports.Proposal#notes}. */
+    static String reworded(String note) {
+        return note.replace(" with --time-zone", remedy("", ZONE, "\"ZONE\""))
+                .replaceFirst(
+                        "(?s) with --date-format .*=(excel(-time)?).?$",
+                        remedy("", DATES, "{\"COLUMN\": \"$1\"}"));
     }
 
     private static String skipping() {

@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -44,9 +45,6 @@ public final class FileSnapshot implements AutoCloseable {
     private static final int FILES_MAX = 1_000;
     private static final long BYTES_MAX = 8L << 30;
 
-    /** Writers such as Spark mark unfinished and auxiliary files with a point or an underscore. */
-    private static final Pattern HIDDEN = Pattern.compile("(.*/)?[._].*");
-
     /** A log is hidden itself, and counts unless its table is hidden too. */
     private static final Pattern IN_HIDDEN_TABLE =
             Pattern.compile("(.*/)?[._].*/(_delta_log|\\.hoodie|metadata)/.*");
@@ -56,7 +54,7 @@ public final class FileSnapshot implements AutoCloseable {
 
     private final Path folder;
     private final DiskClaim claim;
-    private final List<String> notes = new ArrayList<>();
+    private final Set<String> notes = new LinkedHashSet<>();
     private final List<RowSource> opened = new ArrayList<>();
     private final Proposal proposal;
 
@@ -101,7 +99,7 @@ public final class FileSnapshot implements AutoCloseable {
     }
 
     private static List<Location.File> visible(List<Location.File> all) {
-        return all.stream().filter(each -> !HIDDEN.matcher(each.name()).matches()).toList();
+        return all.stream().filter(each -> !Parts.isHidden(each.name())).toList();
     }
 
     private List<InputFile> copy(Location location, SourceSchema previous, LongConsumer progress)
@@ -112,6 +110,12 @@ public final class FileSnapshot implements AutoCloseable {
                 .filter(name -> !IN_HIDDEN_TABLE.matcher(name).matches())
                 .forEach(Parts::rejectLog);
         FileLeniency leniency = FileLeniency.read(location, all);
+        Parts.hiddenNote(
+                        all.stream()
+                                .map(Location.File::name)
+                                .filter(name -> !name.equals(FileLeniency.FILE))
+                                .toList())
+                .ifPresent(notes::add);
         List<Location.File> listing = visible(all);
         if (listing.size() > FILES_MAX
                 || listing.stream().mapToLong(Location.File::bytes).sum() > BYTES_MAX) {
@@ -128,6 +132,10 @@ public final class FileSnapshot implements AutoCloseable {
                 continue;
             }
             String name = name(location, file.name(), inputs.size() + rows.group(1), previous);
+            List<String> directories = Parts.otherDirectories(file.name());
+            if (directories.size() > 1 && Parts.otherDirectories(name).isEmpty()) {
+                notes.add(Parts.partitionNote(directories.getFirst()));
+            }
             Path copy =
                     Files.createDirectories(folder.resolve("in" + inputs.size()))
                             .resolve(
@@ -151,7 +159,7 @@ public final class FileSnapshot implements AutoCloseable {
                     Failure.TRANSACTION_CONFLICT,
                     "The files of %s changed while they were read; try again".formatted(location));
         }
-        return inputs;
+        return leniency.withDateFormats(inputs);
     }
 
     /**
@@ -205,6 +213,7 @@ public final class FileSnapshot implements AutoCloseable {
                                             : ""));
         }
         found.problems().forEach(each -> notes.add(described(each)));
+        found.notes().forEach(each -> notes.add(FileLeniency.reworded(each)));
         return found;
     }
 

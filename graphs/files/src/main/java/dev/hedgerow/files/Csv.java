@@ -55,7 +55,7 @@ public final class Csv {
      *     first line make spaces around fields padding. It gets the lines of the short records
      * @param skipLines the number of lines above the table
      * @param skipTotals whether records such as {@code Total,,100} are skipped; if empty, it is an
-     *     error that one is the last
+     *     error that there is one
      */
     public record Options(
             Optional<Charset> encoding,

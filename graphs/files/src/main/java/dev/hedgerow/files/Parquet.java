@@ -15,6 +15,9 @@ import java.util.Map;
  * the infinities are a {@code Double}.
  */
 public final class Parquet {
+    /** Among the {@link #declaredTypes}: times without a zone, which {@link #open} reads as UTC. */
+    public static final String LOCAL_TIMES = "local DateTime";
+
     private Parquet() {}
 
     /**

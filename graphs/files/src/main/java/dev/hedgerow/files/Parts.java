@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -37,7 +38,51 @@ public final class Parts {
                     "Apache Hudi", Pattern.compile("(^|/)\\.hoodie/"),
                     "Apache Iceberg", Pattern.compile("(^|/)metadata/[^/]*\\.metadata\\.json"));
 
+    /** Writers such as Spark mark unfinished and auxiliary files with a point or an underscore. */
+    private static final Pattern HIDDEN = Pattern.compile("(?s)(.*/)?[._].*");
+
+    /** macOS keeps the attributes of a file in one whose name begins with {@code ._}. */
+    private static final Pattern DATA =
+            Pattern.compile(
+                    "(?is)(?!(.*/)?\\._).*\\.(csv|tsv|jsonl|ndjson|json|parquet|pq)(\\.gz|\\.zst)?");
+
     private Parts() {}
+
+    /** Whether a directory or an archive stands for its files without this one. */
+    public static boolean isHidden(String relativePath) {
+        return HIDDEN.matcher(relativePath).matches();
+    }
+
+    /** Whether a file is {@linkplain #isHidden hidden}, but named like one with rows. */
+    public static boolean isHiddenData(String relativePath) {
+        return isHidden(relativePath) && DATA.matcher(relativePath).matches();
+    }
+
+    /** The note for the {@linkplain #isHiddenData hidden data} among some paths. */
+    public static Optional<String> hiddenNote(List<String> relativePaths) {
+        List<String> hidden = relativePaths.stream().filter(Parts::isHiddenData).toList();
+        return hidden.stream().findFirst().map(first -> hiddenNote(hidden.size(), first));
+    }
+
+    /** The same for a number of such files. */
+    public static String hiddenNote(int files, String example) {
+        return "Left out %,d hidden file%s, such as %.300s: to read one, remove the . or _ that hides it"
+                .formatted(files, files == 1 ? "" : "s", example);
+    }
+
+    /** The directories of a path that are no partitions. */
+    public static List<String> otherDirectories(String path) {
+        List<String> segments = List.of(path.split("/", -1));
+        return segments.subList(0, segments.size() - 1).stream()
+                .filter(each -> !isPartition(each))
+                .toList();
+    }
+
+    /** The note for files whose directories may be partitions without the name of a column. */
+    public static String partitionNote(String tables) {
+        return tables
+                + ": the names of the directories become no column; if they are partitions, name them COLUMN=VALUE";
+    }
 
     public static boolean isPart(String path) {
         return PART.matcher(path.substring(path.lastIndexOf('/') + 1)).matches();

@@ -214,7 +214,9 @@ final class CellValue {
             if (Double.isFinite(number) && number != 0) {
                 values.addReal(number);
             }
-        } else if (type == ValueType.Scalar.DATE_TIME && format == ValueFormat.DATE_TIME) {
+        } else if (type == ValueType.Scalar.DATE_TIME
+                && format == ValueFormat.DATE_TIME
+                && !column.hasZone()) {
             long micros = Cells.instant(cells, row);
             if (micros != Utf8Literals.NONE) {
                 values.addInstant(micros);
@@ -240,6 +242,10 @@ final class CellValue {
      * fit the type stays as it is, so that the load reports its place.
      */
     private @Nullable Object of(@Nullable Object raw) {
+        return column.zoned(raw, inUtc(raw));
+    }
+
+    private @Nullable Object inUtc(@Nullable Object raw) {
         Object cell = raw;
         if (earlier != null && raw != null) {
             if (column.wasNull(raw) && !isKey) {

@@ -5,6 +5,8 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ValueMap;
 import java.nio.charset.Charset;
+import java.time.DateTimeException;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,9 +23,10 @@ import java.util.Optional;
  *     and reported
  * @param padShortRows whether the fields that a row lacks are null
  * @param skipLines the number of lines above the table; empty to reject a file that has some
- * @param skipTotals whether rows of totals are left out; empty to reject a file that ends with one
- * @param dateFormats by column, a pattern of {@link java.time.format.DateTimeFormatter}, or "" for
- *     none
+ * @param skipTotals whether rows of totals are left out; empty to reject a file that has one
+ * @param dateFormats by column, a pattern of {@link java.time.format.DateTimeFormatter}, {@code
+ *     excel}, {@code excel-time}, or "" for none
+ * @param timeZone of the times without an offset; if empty, they are read as UTC with a note
  */
 public record Dialect(
         Optional<Charset> encoding,
@@ -35,7 +38,8 @@ public record Dialect(
         boolean padShortRows,
         Optional<Integer> skipLines,
         Optional<Boolean> skipTotals,
-        Map<String, String> dateFormats) {
+        Map<String, String> dateFormats,
+        Optional<ZoneId> timeZone) {
     public static final Dialect DEFAULT =
             new Dialect(
                     Optional.empty(),
@@ -47,7 +51,8 @@ public record Dialect(
                     false,
                     Optional.empty(),
                     Optional.empty(),
-                    Map.of());
+                    Map.of(),
+                    Optional.empty());
 
     public Dialect {
         if (columns.size() > Csv.MAX_COLUMNS) {
@@ -77,6 +82,21 @@ public record Dialect(
                     e,
                     Failure.INVALID_REQUEST,
                     "Unknown encoding '%.40s': expected a name such as windows-1252 or UTF-16"
+                            .formatted(name));
+        }
+    }
+
+    /**
+     * @throws HedgerowException INVALID_REQUEST for an unknown name
+     */
+    public static ZoneId zone(String name) {
+        try {
+            return ZoneId.of(name);
+        } catch (DateTimeException e) {
+            throw HedgerowException.causedBy(
+                    e,
+                    Failure.INVALID_REQUEST,
+                    "The time zone must be a name such as Europe/Berlin or UTC, or an offset such as +02:00, got '%.100s'"
                             .formatted(name));
         }
     }
@@ -119,7 +139,8 @@ public record Dialect(
                 padShortRows,
                 Optional.empty(),
                 Optional.empty(),
-                dateFormats);
+                dateFormats,
+                timeZone);
     }
 
     public Dialect withoutHeader() {
@@ -133,7 +154,8 @@ public record Dialect(
                 padShortRows,
                 skipLines,
                 skipTotals,
-                dateFormats);
+                dateFormats,
+                timeZone);
     }
 
     public Dialect skipping(int lines) {
@@ -147,7 +169,8 @@ public record Dialect(
                 padShortRows,
                 Optional.of(lines),
                 skipTotals,
-                dateFormats);
+                dateFormats,
+                timeZone);
     }
 
     /** With the settings that name the columns of one file. */
@@ -162,6 +185,7 @@ public record Dialect(
                 padShortRows,
                 skipLines,
                 skipTotals,
-                formats);
+                formats,
+                timeZone);
     }
 }

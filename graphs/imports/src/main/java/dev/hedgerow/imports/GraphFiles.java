@@ -74,10 +74,11 @@ final class GraphFiles {
             if (!file.choice().equals(TableChoice.NONE)
                     || !file.targets().isEmpty()
                     || !file.dialect().dateFormats().isEmpty()
+                    || file.dialect().timeZone().isPresent()
                     || !file.leftOut().isEmpty()) {
                 throw HedgerowException.of(
                         Failure.INVALID_REQUEST,
-                        "%s declares its types, keys and references: leave out its mappings, and edit the schema instead"
+                        "%s declares its types, keys and references: leave out its mappings, date formats and time zone, and edit the schema instead"
                                 .formatted(file.name()));
             }
             file.scanRows((row, _) -> {

@@ -36,13 +36,16 @@ public final class Proposal {
     private final List<String> empty;
     private final ConvertedRows converted;
     private final Path folder;
+    private final List<String> notes;
 
     private Proposal(
             Schema schema,
             List<TableLayout> layouts,
             List<String> empty,
             ConvertedRows converted,
-            Path folder) {
+            Path folder,
+            List<String> notes) {
+        this.notes = notes;
         this.folder = folder;
         this.schema = schema;
         this.layouts = layouts;
@@ -182,7 +185,8 @@ public final class Proposal {
                         .toList();
         layouts.forEach(layout -> layout.checkChoices(schema, options.current()));
         ConvertedRows rows = new RowConversion(schema, layouts, options, folder, problems).run();
-        return new Proposal(schema, layouts, unused, rows, folder);
+        problems.noteDirectories(tables);
+        return new Proposal(schema, layouts, unused, rows, folder, problems.notes());
     }
 
     public Schema schema() {
@@ -321,6 +325,11 @@ public final class Proposal {
      */
     public Supplier<List<RowSource>> rows() {
         return converted.sources();
+    }
+
+    /** What the import assumes where the files are ambiguous. No note has a value of a row. */
+    public List<String> notes() {
+        return notes;
     }
 
     /** The rows that could not be converted as they are. */

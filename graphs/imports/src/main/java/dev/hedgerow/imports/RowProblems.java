@@ -1,15 +1,19 @@
 package dev.hedgerow.imports;
 
+import dev.hedgerow.files.Parts;
 import dev.hedgerow.imports.column.ColumnProfile;
 import dev.hedgerow.imports.column.LongSet;
 import dev.hedgerow.imports.column.NumberDoubt;
+import dev.hedgerow.kernel.ShellWords;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.ValueType;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /** Counts problems, with the first examples of each. */
@@ -17,6 +21,8 @@ final class RowProblems {
     private static final int EXAMPLES_MAX = 3;
 
     private final Map<Subject, Entry> entries = new LinkedHashMap<>();
+
+    private final Set<String> notes = new LinkedHashSet<>();
 
     private record Subject(RowProblem.Kind kind, String table, String column, String type) {}
 
@@ -109,6 +115,17 @@ final class RowProblems {
         if (isText && column.hasUnclearDates() && !column.hasStrings()) {
             addColumn(RowProblem.Kind.UNCLEAR_DATE, layout.table(), column, "String", List.of());
         }
+        if (isText
+                && !isKey
+                && column.hasQuotedNumbers()
+                && column.oddValue().isEmpty()
+                && !layout.table().isNamedAsKey(column)
+                && !layout.table().choice().isDeclared()) {
+            note(
+                    "%s: %s stays a string, because its numbers are in quotes; to compare them as numbers, remove the quotes or change the type in the schema"
+                            .formatted(
+                                    layout.table().name(), layout.table().inFile(column.name())));
+        }
         column.oddValue()
                 .filter(_ -> isText && !isKey)
                 .ifPresent(value ->
@@ -173,6 +190,68 @@ final class RowProblems {
                         entry);
             }
         }
+    }
+
+    /** Adds one of the {@link Proposal#notes}. */
+    void note(String text) {
+        notes.add(text);
+    }
+
+    /** Notes what the conversion of a column assumes about its dates and times. */
+    void noteTimes(TableProfile table, Property property, ColumnProfile column) {
+        if (table.choice().isDeclared()) {
+            return;
+        }
+        String name = table.inFile(column.name());
+        if (property.type() == ValueType.Scalar.DATE_TIME && column.assumesUtc()) {
+            note(
+                    "%s: %s has times without a zone, which are read as UTC; name their zone with --time-zone"
+                            .formatted(table.name(), name));
+        }
+        if (property.type().isNumber() && column.looksLikeSerialDates()) {
+            String target = Parts.table(table.files().getFirst().name()) + "." + name;
+            note(
+                    "%s: %s stays numbers, but may have Excel's serial dates; if so, read them with %s"
+                            .formatted(
+                                    table.name(),
+                                    name,
+                                    ShellWords.of(
+                                            "--date-format",
+                                            target
+                                                    + (property.type() == ValueType.Scalar.I64
+                                                            ? "=excel"
+                                                            : "=excel-time"))));
+        }
+    }
+
+    /** Notes the files with the same columns that only their directories tell apart. */
+    void noteDirectories(List<TableProfile> tables) {
+        var byColumns = new LinkedHashMap<Object, List<String>>();
+        for (TableProfile table : tables) {
+            List<String> names = table.files().stream().map(InputFile::name).toList();
+            if (!table.choice().isDeclared()) {
+                boolean hasParts =
+                        names.stream().allMatch(name -> Parts.isPart(name) && name.contains("/"));
+                Object columns =
+                        hasParts
+                                ? table.columns().stream()
+                                        .map(ColumnProfile::name)
+                                        .sorted()
+                                        .toList()
+                                : table;
+                byColumns.computeIfAbsent(columns, _ -> new ArrayList<>()).addAll(names);
+            }
+        }
+        for (List<String> names : byColumns.values()) {
+            if (names.stream().distinct().count() < names.size()
+                    || names.stream().map(Parts::otherDirectories).distinct().count() > 1) {
+                note(Parts.partitionNote(Parts.tables(names)));
+            }
+        }
+    }
+
+    List<String> notes() {
+        return List.copyOf(notes);
     }
 
     List<RowProblem> all() {

@@ -1,8 +1,10 @@
 package dev.hedgerow.imports;
 
+import dev.hedgerow.files.RawVector;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowBatch;
 import dev.hedgerow.files.RowSource;
+import dev.hedgerow.files.SourceLocation;
 import dev.hedgerow.imports.batch.BatchReader;
 import dev.hedgerow.imports.batch.BatchWriter;
 import dev.hedgerow.imports.column.ImportResources;
@@ -10,6 +12,7 @@ import dev.hedgerow.imports.format.BadRows;
 import dev.hedgerow.imports.format.FileFormat;
 import dev.hedgerow.kernel.ResourceAccount;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -64,6 +67,7 @@ record Spool(InputFile file, Path path, Spool.Totals all) {
     /** Reads a file, without the columns that are left out. */
     static Spool of(InputFile file, Path path, BadRows bad, Totals all, RowProblems problems) {
         long[] rows = {0};
+        long[] footnote = {0};
         var dates = new DateColumns(file);
         try (BatchWriter writer = ConvertedBytes.batches(path, file.name())) {
             long bytes =
@@ -74,6 +78,7 @@ record Spool(InputFile file, Path path, Spool.Totals all) {
                                 bad.add(part, isBroken);
                                 if (part instanceof RowBatch batch) {
                                     rows[0] += batch.size();
+                                    footnote[0] = footnote(batch);
                                     writer.write(
                                             batch.with(
                                                     kept(
@@ -101,7 +106,28 @@ record Spool(InputFile file, Path path, Spool.Totals all) {
                                     line -> problems.add(RowProblem.Kind.SHORT_ROW, file, line)));
             all.add(rows[0], bytes);
         }
+        if (footnote[0] > 0 && !file.isTyped()) {
+            problems.note(
+                    "%s: the last row has nothing but a text, and is read as data; if it is a footnote, delete it"
+                            .formatted(new SourceLocation(file.name(), footnote[0])));
+        }
         return new Spool(file, path, all);
+    }
+
+    /**
+     * The line of the last row if it has several words in the first of its columns, and nothing
+     * else; or 0.
+     */
+    private static long footnote(RowBatch batch) {
+        int last = batch.size() - 1;
+        Collection<RawVector> columns = batch.values().values();
+        return last >= 0
+                        && columns.size() > 1
+                        && columns.stream().skip(1).allMatch(cells -> cells.isNull(last))
+                        && columns.iterator().next().raw(last) instanceof String text
+                        && text.strip().contains(" ")
+                ? batch.lines()[last]
+                : 0;
     }
 
     private static <T extends @Nullable Object> Map<String, T> kept(

@@ -136,6 +136,8 @@ final class TableConversion {
                         end.forEachPart((key, part) -> problems.addTrimmed(layout, key, part)));
         layout.properties()
                 .forEach((property, column) -> problems.addDoubt(layout, property, column));
+        layout.forEachColumn(
+                (property, column) -> problems.noteTimes(layout.table(), property, column));
         layout.properties().forEach(this::findGuess);
         layout.ends().forEach(end -> end.forEachPart(this::findGuess));
         List<String> columns =

@@ -120,6 +120,9 @@ final class TableProfile {
         first.dialect()
                 .dayFirst()
                 .ifPresent(order -> columns.values().forEach(column -> column.setDayFirst(order)));
+        first.dialect()
+                .timeZone()
+                .ifPresent(zone -> columns.values().forEach(column -> column.setZone(zone)));
         if (hasSemicolons(first, columns.keySet())) {
             columns.values().forEach(ColumnProfile::expectComma);
         }
@@ -243,6 +246,11 @@ final class TableProfile {
      */
     void checkChoice() {
         requireSame("types", files.stream().flatMap(file -> file.choice().type().stream()));
+        requireSame(
+                "time zones",
+                files.stream()
+                        .map(file ->
+                                file.dialect().timeZone().map(Object::toString).orElse("none")));
         requireSame(
                 "endpoints",
                 files.stream().map(file -> file.choice().ends()).filter(ends -> !ends.isEmpty()));

@@ -17,6 +17,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
@@ -40,15 +41,16 @@ public final class ZipArchive {
     public static final int NAME_MAX = 100;
 
     private static final int ENTRIES_MAX = 10_000;
+
     private static final long BYTES_FREE = 256L << 20;
     private static final int EXPANSION_MAX = 100;
     private static final int END_BYTES = 22;
     private static final int COMMENT_MAX = 0xffff;
 
-    /** Hidden files, and the documents that come with published data. */
+    /** The documents that come with published data, and the rejected rows of an import. */
     private static final Pattern LEFT_OUT =
             Pattern.compile(
-                    "(?is)(.*/)?([._].*|.*\\.rejected|(?!.*\\.(csv|tsv|json|jsonl|parquet)(\\.gz|\\.zst)?$)([^/]*readme[^/]*|(licen[cs]e|copying|citation)(\\.[^/]*)?))");
+                    "(?is)(.*/)?(.*\\.rejected|(?!.*\\.(csv|tsv|json|jsonl|parquet)(\\.gz|\\.zst)?$)([^/]*readme[^/]*|(licen[cs]e|copying|citation)(\\.[^/]*)?))");
 
     private final Path archive;
     private final Runnable checkpoint;
@@ -67,7 +69,7 @@ public final class ZipArchive {
      * Whether an archive or a directory stands for its files without the one at this relative path.
      */
     public static boolean isLeftOut(String path) {
-        return LEFT_OUT.matcher(path).matches();
+        return Parts.isHidden(path) || LEFT_OUT.matcher(path).matches();
     }
 
     /** Spreadsheets are ZIP archives too, so the name decides. */
@@ -80,13 +82,15 @@ public final class ZipArchive {
      *
      * @param folder a new one
      * @param room the most bytes of the files
+     * @param notes gets a note if hidden files with rows are left out
      * @param checkpoint called often; an exception ends the work
      * @throws HedgerowException ROWS_INVALID; LIMIT_EXCEEDED
      */
-    public static List<Path> unpack(Path archive, Path folder, long room, Runnable checkpoint) {
+    public static List<Path> unpack(
+            Path archive, Path folder, long room, Consumer<String> notes, Runnable checkpoint) {
         var zip = new ZipArchive(archive, room, checkpoint);
         try {
-            return zip.unpack(Files.createDirectories(folder));
+            return zip.unpack(Files.createDirectories(folder), notes);
         } catch (ZipException | EOFException | IllegalArgumentException e) {
             throw zip.refused(
                     Failure.ROWS_INVALID,
@@ -97,8 +101,10 @@ public final class ZipArchive {
         }
     }
 
-    private List<Path> unpack(Path folder) throws IOException {
+    private List<Path> unpack(Path folder, Consumer<String> notes) throws IOException {
         var files = new ArrayList<Path>();
+        int hidden = 0;
+        String example = "";
         int entries = 0;
         try (var zip = new ZipInputStream(new BufferedInputStream(Files.newInputStream(archive)))) {
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
@@ -119,6 +125,9 @@ public final class ZipArchive {
                 }
                 Parts.rejectLog(path);
                 if (name.isEmpty() || isLeftOut(path)) {
+                    if (Parts.isHiddenData(path) && hidden++ == 0) {
+                        example = path;
+                    }
                     copy(zip, OutputStream.nullOutputStream());
                 } else {
                     files.add(write(zip, target(folder, path), files));
@@ -128,6 +137,9 @@ public final class ZipArchive {
         requireEnd(entries);
         if (files.isEmpty()) {
             throw refused(Failure.ROWS_INVALID, "it has no files with data");
+        }
+        if (hidden > 0) {
+            notes.accept(archive.getFileName() + ": " + Parts.hiddenNote(hidden, example));
         }
         return files.stream().sorted().toList();
     }

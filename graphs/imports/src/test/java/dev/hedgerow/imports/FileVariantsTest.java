@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -84,12 +85,22 @@ class FileVariantsTest {
                 csv("title with a comma", "Members, March\n" + SEMICOLONS, "--skip-lines 1,"),
                 csv("title in cells", "Members,,,,,\nof March,,,,,\n" + CSV, "--skip-lines 2,"),
                 csv("totals", CSV + "Total,,110.6,,,\n", "members.csv:5.*--skip-totals"),
+                csv(
+                        "totals and footnote",
+                        CSV + "Total,,110.6,,,\nAs of March,,,,,\n",
+                        "members.csv:5.*--skip-totals"),
+                csv(
+                        "subtotals",
+                        CSV.replace("\n3", "\nNorth Total,,100.6,,,\n3") + "Total South,,9.9,,,\n",
+                        "members.csv:4.*has 2 of them.*--skip-totals"),
+                csv("footnote", CSV + "As of March,,,,,\n", "members.csv:5: .*footnote"),
                 csv("only a header", "id,name\n", "members.csv: there are no rows"),
                 json("clean", JSON, CLEAN),
                 json(
                         "mark, CRLF and empty lines",
                         "\ufeff" + JSON.replace("\n", "\r\n \r\n"),
                         CLEAN),
+                json("CR", JSON.replace('\n', '\r'), "members.jsonl:1.*LF or CRLF"),
                 json("array", "[" + JSON.strip().replace("\n", ",\n") + "]", CLEAN),
                 json("NaN", JSON.replace("9.993682", "NaN"), "members.jsonl:3.*'NaN' \\("),
                 json(
@@ -113,6 +124,10 @@ class FileVariantsTest {
                 csv("dots", CSV.replaceAll(DAY, "$4.$3.$1$2"), CLEAN),
                 csv("month first", CSV.replaceAll(DAY, "$3/$4/$1$2"), CLEAN),
                 csv("short year", CSV.replaceAll(DAY, "$3/$4/$2"), "ODD_DATE joined \\[03/15/26]"),
+                csv(
+                        "serial dates",
+                        CSV.replaceAll(DAY, "460$4"),
+                        "--date-format members.csv.joined=excel(?!-)"),
                 csv("one odd date", CSV.replace("2025-11-02", "soon"), "ODD_DATE joined \\[soon]"),
                 csv("error", CSV.replace("9.993682", "#DIV/0!"), "ODD_NUMBER lat \\[#DIV/0!]"),
                 csv(
@@ -124,6 +139,10 @@ class FileVariantsTest {
                         "quoted number",
                         JSON.replace("9.993682", "\"9.9\""),
                         "ODD_NUMBER lat \\[9.9]"),
+                json(
+                        "quoted numbers",
+                        JSON.replaceAll("(\"lat\": )([0-9.]+)", "$1\"$2\""),
+                        "lat stays a string, because its numbers are in quotes"),
                 json(
                         "word for null",
                         JSON.replace("2025-11-02", "N/A"),
@@ -146,6 +165,7 @@ class FileVariantsTest {
                             .filter(each -> each.kind() != RowProblem.Kind.POSSIBLE_NODES)
                             .map(each -> each.kind() + " " + each.column() + " " + each.examples())
                             .collect(Collectors.joining())
+                    + String.join("", proposal.notes())
                     + ConvertedText.of(proposal);
         } catch (HedgerowException e) {
             return e.getMessage() + e.violations();
@@ -167,7 +187,68 @@ class FileVariantsTest {
                 false,
                 Optional.of(lines),
                 Optional.of(skipTotals),
-                dates);
+                dates,
+                Optional.empty());
+    }
+
+    private static Dialect in(String zone) {
+        return new Dialect(
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                Optional.empty(),
+                false,
+                false,
+                Optional.empty(),
+                Optional.empty(),
+                Map.of(),
+                Optional.of(Dialect.zone(zone)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "2026-03-15 09:05:00,",
+        "2026-03-15T09:05,",
+        "15.03.2026 9:05,",
+        "3/15/2026 9:05 AM,",
+        "15-Mar-26 9:05, dd-MMM-yy H:mm",
+        "46096.37847, excel-time"
+    })
+    void timeWithoutAZoneGetsANoteOrTheChosenZone(String time, @Nullable String pattern)
+            throws IOException {
+        String text = "id,seen\n1," + time + "\n";
+        Map<String, String> formats = pattern == null ? Map.of() : Map.of("seen", pattern);
+
+        assertThat(result(text, Dialect.DEFAULT.with(List.of(), formats)))
+                .contains("seen has times without a zone", "2026-03-15T09:05:00Z");
+        assertThat(result(text, in("Europe/Berlin").with(List.of(), formats)))
+                .contains("2026-03-15T08:05:00Z")
+                .doesNotContain("zone");
+    }
+
+    @Test
+    void zoneAppliesOnlyToTimesThatLackOne() throws IOException {
+        String text =
+                "id,seen,note\n1,2026-07-01T09:05:00Z,2026-07-01 9:05\n2,2026-07-01T10:05:00-01:00,late\n";
+        String mixed = text + "3,2026-07-01T09:05:00,x\n";
+
+        assertThat(result(text, Dialect.DEFAULT)).doesNotContain("zone");
+        assertThat(result(mixed, Dialect.DEFAULT)).contains("--time-zone");
+        assertThat(result(mixed, in("Europe/Berlin")))
+                .contains("T09:05:00Z", "T11:05:00Z", "T07:05:00Z", "\"2026-07-01 9:05\"");
+        assertThat(result("id,seen\n1,2026-10-25 02:30\n", in("Europe/Berlin")))
+                .contains("must occur exactly once in Europe/Berlin, got '2026-10-25 02:30'");
+    }
+
+    @Test
+    void ordinaryRowsAreNeitherTotalsNorDates() throws IOException {
+        assertThat(
+                        result(
+                                "title,seats\nTotal Recall,46096\nCity Hospital,45000\n",
+                                Dialect.DEFAULT))
+                .contains("Total Recall", "City Hospital", "46096")
+                .doesNotContain("excel");
     }
 
     @Test
@@ -181,10 +262,10 @@ class FileVariantsTest {
     @MethodSource({"layouts", "values"})
     void variantIsReadOrItsCauseIsNamed(String name, byte[] content, String cause)
             throws IOException {
-        String result = result(name, content, Dialect.DEFAULT);
+        String result = result(name, content, in("UTC"));
 
         if (cause.equals(CLEAN)) {
-            assertThat(result).isEqualTo(result(CSV, Dialect.DEFAULT));
+            assertThat(result).isEqualTo(result(CSV, in("UTC")));
         } else {
             assertThat(result).containsPattern(cause);
         }
@@ -209,6 +290,18 @@ class FileVariantsTest {
                                                 "seen",
                                                 "yyyy-MM-dd[ HH:mm:ss]"))))
                 .isEqualTo(clean);
+        assertThat(
+                        result(
+                                CSV.replace("\n3", "\nNorth Total,,100.6,,,\n3"),
+                                dialect(0, true, Map.of())))
+                .isEqualTo(clean);
+        assertThat(
+                        result(
+                                CSV.replace("2026-03-15,", "46096,")
+                                        .replace("2025-11-02", "45963")
+                                        .replace("2026-01-28", "46050"),
+                                dialect(0, false, Map.of("joined", "excel"))))
+                .isEqualTo(clean);
         assertThat(result("firm,staff\nShell,3\nTotal,4\n", dialect(0, false, Map.of())))
                 .contains("Total");
         assertThat(result("title\n" + CSV + "4,a,b,c,d,e,f\n", dialect(1, false, Map.of())))
@@ -220,6 +313,7 @@ class FileVariantsTest {
         "joined, d/M/yy, members.csv:2: joined must be a date of the format 'd/M/yy'",
         "seen, yyyy-MM-dd hh:mm:ss, members.csv:2: seen must be a date",
         "joined, {, must be a pattern",
+        "lat, excel, members.csv:2: lat must be a date of the format 'excel'",
         "left, d/M/yy, must name one of the columns"
     })
     void dateFormatThatDoesNotFitIsAnError(String column, String pattern, String message)

@@ -38,7 +38,8 @@ class SteeredImportTest {
                     false,
                     Optional.empty(),
                     Optional.empty(),
-                    Map.of());
+                    Map.of(),
+                    Optional.empty());
 
     @TempDir Path folder;
 
@@ -359,7 +360,8 @@ class SteeredImportTest {
                         false,
                         Optional.empty(),
                         Optional.empty(),
-                        Map.of());
+                        Map.of(),
+                        Optional.empty());
 
         assertThat(violations(excel)).singleElement().asString().contains("--encoding");
         assertThatThrownBy(() -> propose(marked.with(marked.choice(), dialect)))
@@ -529,7 +531,8 @@ class SteeredImportTest {
                         false,
                         Optional.empty(),
                         Optional.empty(),
-                        Map.of());
+                        Map.of(),
+                        Optional.empty());
 
         assertThat(rows(propose(file.withShared(dialect)))).contains("'name_first':'Lee, Ann'");
         assertThatThrownBy(() -> Dialect.separatorOf("::")).hasMessageContaining("one character");

@@ -8,6 +8,7 @@ import dev.hedgerow.kernel.HedgerowException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 final class ZipArchiveTest {
     @TempDir Path folder;
+    private final List<String> notes = new ArrayList<>();
 
     private Path zip(int bytes, String... names) throws IOException {
         Path file = folder.resolve("a.zip");
@@ -34,7 +36,7 @@ final class ZipArchiveTest {
 
     private List<Path> unpack(Path zip) {
         DurableFiles.delete(folder.resolve("out"));
-        return ZipArchive.unpack(zip, folder.resolve("out"), 1 << 20, () -> {});
+        return ZipArchive.unpack(zip, folder.resolve("out"), 1 << 20, notes::add, () -> {});
     }
 
     @Test
@@ -52,6 +54,24 @@ final class ZipArchiveTest {
                 .containsExactly(folder.resolve("out/a.csv"), folder.resolve("out/b.csv"));
         assertThatThrownBy(() -> unpack(zip(3, "a/x.csv", "b/x.csv")))
                 .hasMessageContaining("two files");
+    }
+
+    @Test
+    void hiddenFilesWithRowsGetANote() throws IOException {
+        assertThat(
+                        unpack(
+                                zip(
+                                        3,
+                                        "a.csv",
+                                        "_SUCCESS",
+                                        "__MACOSX/._a.csv",
+                                        "_old/b.csv",
+                                        ".c.jsonl")))
+                .hasSize(1);
+        assertThat(notes)
+                .singleElement()
+                .asString()
+                .startsWith("a.zip: Left out 2 hidden files, such as _old/b.csv");
     }
 
     @Test

@@ -61,6 +61,9 @@ final class FileOptions {
     @Option(names = "--date-format", paramLabel = "FILE.COLUMN,…=PATTERN")
     List<String> dateFormats = new ArrayList<>();
 
+    @Option(names = "--time-zone", paramLabel = "ZONE")
+    @Nullable String timeZone;
+
     @Option(names = "--skip-lines", paramLabel = "N")
     @Nullable Integer skipLines;
 
@@ -95,6 +98,7 @@ final class FileOptions {
                 || !Stream.of(references, nodes, keys, edges, strings, dateFormats)
                         .allMatch(Collection::isEmpty)
                 || dateOrder != null
+                || timeZone != null
                 || skipBadRows
                 || padShortRows
                 || !captions.isEmpty();
@@ -146,7 +150,8 @@ final class FileOptions {
                         padShortRows,
                         Optional.ofNullable(skipLines),
                         Optional.ofNullable(skipTotals),
-                        Map.of());
+                        Map.of(),
+                        Optional.ofNullable(timeZone).map(Dialect::zone));
         InputFile read = file.withShared(shared);
         boolean isCsv = !read.isTyped();
         List<String> names = List.of();

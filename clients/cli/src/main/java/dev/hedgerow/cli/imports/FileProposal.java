@@ -14,5 +14,6 @@ record FileProposal(
         List<RowProblem> problems,
         Optional<Import.ProposedGraph> graph,
         List<String> unused,
+        List<String> notes,
         List<String> queries,
         Map<String, String> captions) {}

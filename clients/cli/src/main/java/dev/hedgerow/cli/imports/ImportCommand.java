@@ -7,7 +7,6 @@ import dev.hedgerow.cli.session.ScopeOptions;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.session.UsageErrors;
 import dev.hedgerow.cli.terminal.ProgressBar;
-import dev.hedgerow.cli.terminal.TextFormat;
 import dev.hedgerow.client.ClientException;
 import dev.hedgerow.connectors.Connectors;
 import dev.hedgerow.files.Parts;
@@ -172,30 +171,27 @@ public final class ImportCommand {
                 for (Path file : found.filter(Files::isRegularFile).sorted().toList()) {
                     Parts.rejectLog(Platform.withSlashes(file));
                     String below = Platform.withSlashes(Path.of(each).relativize(file));
-                    (ZipArchive.isLeftOut(below) ? leftOut : files).add(file.toString());
+                    if (ZipArchive.isLeftOut(below)) {
+                        leftOut.add(below);
+                    } else {
+                        files.add(file.toString());
+                    }
                 }
             }
         }
-        leftOut.removeIf(file ->
-                !file.matches("(?is).*\\.(csv|tsv|jsonl|ndjson|json|parquet|pq)(\\.gz|\\.zst)?"));
-        if (!leftOut.isEmpty()) {
-            session.warn(
-                    Optional.of(
-                            List.of(
-                                    "Left out %s, such as %s: to import one, name it"
-                                            .formatted(
-                                                    TextFormat.plural(
-                                                            leftOut.size(), "hidden file"),
-                                                    leftOut.getFirst()))));
-        }
+        Parts.hiddenNote(leftOut).ifPresent(this::warn);
         if (files.isEmpty() && !arguments.isEmpty()) {
             throw UsageErrors.of("No files to import in %s".formatted(arguments.getFirst()));
         }
         return files;
     }
 
+    private void warn(String note) {
+        session.warn(Optional.of(List.of(note)));
+    }
+
     /** A ZIP archive stands for its files, and a file of rejected rows for those rows. */
-    private static List<String> unpacked(List<String> files, Path folder, boolean sync)
+    private List<String> unpacked(List<String> files, Path folder, boolean sync)
             throws IOException {
         var all = new ArrayList<String>();
         for (String each : files) {
@@ -209,7 +205,7 @@ public final class ImportCommand {
                 RejectedRows.unpack(Path.of(each), target)
                         .forEach(file -> all.add(file.toString()));
             } else if (ZipArchive.isArchive(each)) {
-                ZipArchive.unpack(Path.of(each), target, ZipArchive.BYTES_MAX, () -> {})
+                ZipArchive.unpack(Path.of(each), target, ZipArchive.BYTES_MAX, this::warn, () -> {})
                         .forEach(file -> all.add(file.toString()));
             } else {
                 all.add(each);

@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param schema in the schema language
  * @param steps the changes to the schema of a graph that exists
  * @param problems rows that cannot be loaded as they are
+ * @param notes what the import assumes or leaves out
  * @param proposed what graph files contain; absent for tables
  * @param written the changed rows; without a commit if nothing was written
  * @param queries queries that have an answer
@@ -23,6 +24,7 @@ record ImportResult(
         List<String> steps,
         List<ProposedTable> tables,
         List<RowProblem> problems,
+        List<String> notes,
         Optional<Import.ProposedGraph> proposed,
         Optional<WriteResult> written,
         long keptEdits,
@@ -36,6 +38,7 @@ record ImportResult(
                 List.of(),
                 proposal.tables(),
                 proposal.problems(),
+                proposal.notes(),
                 proposal.graph(),
                 Optional.empty(),
                 0,
@@ -51,6 +54,7 @@ record ImportResult(
                 GraphUpdate.steps(loaded),
                 tables,
                 problems,
+                notes,
                 proposed,
                 Optional.of(loaded.written()),
                 loaded.keptEdits(),

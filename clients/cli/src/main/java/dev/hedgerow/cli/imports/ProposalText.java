@@ -193,6 +193,7 @@ final class ProposalText {
                 notes.add(text(problem));
             }
         }
+        notes.addAll(proposal.notes());
         implied.stream()
                 .sorted()
                 .map(
@@ -302,7 +303,9 @@ final class ProposalText {
         String value = problem.examples().getFirst();
         boolean isDate = problem.kind() == RowProblem.Kind.ODD_DATE;
         String column = problem.table().split(", ", 2)[0] + "." + problem.column();
-        return "%s looks like %s, but stays a string because of '%s'; %s, or read that value as null with %s"
+        // Null would discard a number or date that only has another form, unlike #DIV/0!.
+        boolean hasValue = value.matches("(?s)(?!#).*[0-9].*");
+        return "%s looks like %s, but stays a string because of '%s'; %s%s"
                 .formatted(
                         problem.column(),
                         isDate ? "dates" : "numbers",
@@ -310,8 +313,11 @@ final class ProposalText {
                         isDate
                                 ? "give a pattern such as d/M/yy with "
                                         + ShellWords.of("--date-format", column + "=PATTERN")
-                                : "write plain numbers",
-                        ShellWords.quoted("--null=" + value));
+                                : "write plain numbers, without quotes or units",
+                        hasValue
+                                ? ""
+                                : ", or read that value as null with "
+                                        + ShellWords.quoted("--null=" + value));
     }
 
     private static String unclear(String column, String type, String examples) {

@@ -18,6 +18,7 @@ import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -108,7 +109,8 @@ final class TableUpload implements AutoCloseable {
                 Optional.of(true).filter(_ -> dialect.padShortRows()),
                 dialect.skipLines(),
                 dialect.skipTotals(),
-                Optional.of(dialect.dateFormats()).filter(all -> !all.isEmpty()));
+                Optional.of(dialect.dateFormats()).filter(all -> !all.isEmpty()),
+                dialect.timeZone().map(ZoneId::getId));
     }
 
     /**

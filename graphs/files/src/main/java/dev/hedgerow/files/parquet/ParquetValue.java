@@ -1,5 +1,6 @@
 package dev.hedgerow.files.parquet;
 
+import dev.hedgerow.files.Parquet;
 import dev.hedgerow.files.RawVector;
 import dev.hedgerow.files.RealList;
 import java.math.BigDecimal;
@@ -118,8 +119,11 @@ final class ParquetValue {
 
     /** INT96 and the older annotations have no such flag. Their writers mean UTC. */
     private static boolean isLocalTime(Field field) {
-        return field.isExact()
-                && field.logical().isSetTIMESTAMP()
+        return field.isExact() && lacksZone(field);
+    }
+
+    private static boolean lacksZone(Field field) {
+        return field.logical().isSetTIMESTAMP()
                 && !field.logical().getTIMESTAMP().isIsAdjustedToUTC();
     }
 
@@ -190,6 +194,9 @@ final class ParquetValue {
         if (field.logical().isSetJSON() || field.is(ConvertedType.JSON)) {
             return Optional.of("Json");
         }
+        if (lacksZone(field)) {
+            return Optional.of(Parquet.LOCAL_TIMES);
+        }
         if (field.logical().isSetUUID()) {
             return Optional.of("Uuid");
         }
@@ -234,6 +241,7 @@ final class ParquetValue {
                 element.element().getType() == Type.INT32
                         || element.element().getType() == Type.INT64;
         return declaredType(element)
+                .filter(type -> !type.equals(Parquet.LOCAL_TIMES))
                 .or(() -> Optional.of("I64").filter(_ -> isInteger))
                 .filter(type -> type.matches("[FI](32|64)"))
                 .map("[%s]"::formatted);

@@ -66,13 +66,14 @@ final class CsvErrors {
                                 : "put a field that contains a comma or a line break in quotes"));
     }
 
-    static Row.BadRow totals(SourceLocation sourceLocation) {
+    static Row.BadRow totals(SourceLocation sourceLocation, long rows) {
         return new Row.BadRow(
                 sourceLocation,
                 new Violation(
                         sourceLocation.toString(),
-                        "the last row looks like a row of totals",
-                        "skip it with --skip-totals, or keep it with --no-skip-totals"));
+                        "the row looks like a row of totals"
+                                + (rows == 1 ? "" : "; the file has %,d of them".formatted(rows)),
+                        "skip such rows with --skip-totals, or keep them with --no-skip-totals"));
     }
 
     static Row.BadRow notUtf8(SourceLocation sourceLocation, String column) {

@@ -22,14 +22,20 @@ final class CsvRecords extends CsvCallbackHandler<CsvRecords> {
 
     static final String TOO_MANY_FIELDS = "too many fields";
 
-    private static final Pattern TOTAL =
-            Pattern.compile(
-                    "(?i)((grand |sub-?)?totals?|sum|summe|gesamt(summe|ergebnis)?)\\s*:?\\s*");
+    private static final String TOTALS =
+            "((grand |sub-?)?totals?|sum|(zwischen)?summe|gesamt(summe|ergebnis)?)";
 
-    /** The first three letters of these, as {@link #initials} packs them. */
-    private static final int[] TOTAL_INITIALS =
-            Stream.of("tot", "gra", "sub", "sum", "ges")
-                    .mapToInt(word -> initials(word.getBytes(UTF_8)))
+    /** Spreadsheets write a subtotal as North Total. */
+    private static final Pattern TOTAL =
+            Pattern.compile("(?is)(.* )?" + TOTALS + "[ :]*|.* Ergebnis");
+
+    /** Total North, but also Total Recall. */
+    private static final Pattern TOTAL_OF = Pattern.compile("(?is)" + TOTALS + ":? .*");
+
+    /** The first or last three letters of these, as {@link #letters} packs them. */
+    private static final int[] TOTAL_LETTERS =
+            Stream.of("tot", "gra", "sub", "sum", "zwi", "ges", "tal", "als", "mme", "amt", "nis")
+                    .mapToInt(word -> letters(word.getBytes(UTF_8), 0))
                     .toArray();
 
     private static final Pattern WORD = Pattern.compile("\\p{L}{4}");
@@ -106,22 +112,41 @@ final class CsvRecords extends CsvCallbackHandler<CsvRecords> {
         return true;
     }
 
-    /** Whether the first value is a word such as Total, and the others are amounts. */
+    /**
+     * Whether the first value ends with a word such as Total, and the others are amounts. If it
+     * only begins with one, a field must be empty.
+     */
     boolean hasTotals() {
-        int initials = bytes() < 3 ? 0 : initials(bytes);
-        for (int each : TOTAL_INITIALS) {
-            if (each == initials) {
-                List<String> values = texts().stream().filter(text -> !text.isEmpty()).toList();
-                return values.size() > 1
-                        && TOTAL.matcher(values.getFirst()).matches()
-                        && values.stream().skip(1).noneMatch(WORD.asPredicate());
+        int label = 0;
+        while (label < size - 1 && isEmpty(label)) {
+            label++;
+        }
+        int end = offsets[label + 1];
+        while (end > 0 && (bytes[end - 1] == ':' || bytes[end - 1] == ' ')) {
+            end--;
+        }
+        if (end < 3 || !(canBeTotal(0) || canBeTotal(end - 3))) {
+            return false;
+        }
+        List<String> values = texts().stream().filter(text -> !text.isEmpty()).toList();
+        return values.size() > 1
+                && (TOTAL.matcher(values.getFirst()).matches()
+                        || (values.size() < size && TOTAL_OF.matcher(values.getFirst()).matches()))
+                && values.stream().skip(1).noneMatch(WORD.asPredicate());
+    }
+
+    private boolean canBeTotal(int at) {
+        int found = letters(bytes, at);
+        for (int each : TOTAL_LETTERS) {
+            if (each == found) {
+                return true;
             }
         }
         return false;
     }
 
-    private static int initials(byte[] text) {
-        return (text[0] << 16 | text[1] << 8 | text[2]) | 0x202020;
+    private static int letters(byte[] text, int at) {
+        return (text[at] << 16 | text[at + 1] << 8 | text[at + 2]) | 0x202020;
     }
 
     /** Appends empty fields up to this number. */

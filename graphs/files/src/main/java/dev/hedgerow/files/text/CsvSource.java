@@ -44,8 +44,10 @@ public final class CsvSource extends BatchSource implements StreamSource {
     /** The lines above the table that are still to be skipped. */
     private int above;
 
-    /** The line of the last record if that has totals, or else 0. */
+    /** The number of records with totals, and the line of the first. */
     private long totals;
+
+    private long firstTotals;
 
     /** A bad row, which follows the batch that it has ended. */
     private Row.@Nullable BadRow pending;
@@ -195,7 +197,7 @@ public final class CsvSource extends BatchSource implements StreamSource {
                                 new SourceLocation(name(), 1).toString(),
                                 "the file has no header line"));
             } else if (totals > 0) {
-                end(CsvErrors.totals(new SourceLocation(name(), totals)));
+                end(CsvErrors.totals(new SourceLocation(name(), firstTotals), totals));
             }
             return;
         }
@@ -214,7 +216,9 @@ public final class CsvSource extends BatchSource implements StreamSource {
         if (hasTotals && options.skipTotals().isPresent()) {
             return;
         }
-        totals = hasTotals ? record.line() : 0;
+        if (hasTotals && totals++ == 0) {
+            firstTotals = record.line();
+        }
         if (isSheet && plan.isShort(record)) {
             options.shortRows().orElseThrow().accept(record.line());
             record.pad(plan.width());

@@ -122,7 +122,8 @@ public final class JsonTreeParser {
         }
         if (parser.nextToken() != null) {
             return refused(
-                    column(), "unexpected content after the object; write one object per line");
+                    column(),
+                    "unexpected content after the object; write one object per line, and end lines with LF or CRLF");
         }
         return new Parsed(members, columns);
     }

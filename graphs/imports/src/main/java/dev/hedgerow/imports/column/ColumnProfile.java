@@ -1,8 +1,11 @@
 package dev.hedgerow.imports.column;
 
+import dev.hedgerow.files.Parquet;
 import dev.hedgerow.files.RawVector;
+import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.schema.ValueType;
 import java.math.BigDecimal;
+import java.time.ZoneId;
 import java.util.BitSet;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -13,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +51,11 @@ public final class ColumnProfile {
                     "ean",
                     "ssn",
                     "vat");
+
+    /** Words in the name of a column of dates, such as order date and created. */
+    private static final Pattern DATE_NAME =
+            Pattern.compile(
+                    ".*(date|datum|day|time|timestamp|[^e]ed)|at|on|born|dob|due|since|until|start|end|deadline|expires|expiry");
 
     private static final String NULL_WORD_INITIALS =
             NULL_WORDS.stream()
@@ -121,6 +130,8 @@ public final class ColumnProfile {
 
     private boolean mustBeText;
     private boolean hasFewValues;
+    private boolean hasLocalTimes;
+    private Optional<ZoneId> zone = Optional.empty();
     private boolean expectsComma;
     private boolean contradictsMark;
     private Optional<ColumnFormat> earlier = Optional.empty();
@@ -216,6 +227,8 @@ public final class ColumnProfile {
             values++;
             hasNested |= raw instanceof List || raw instanceof Map;
             keepFormats(value);
+            hasLocalTimes |=
+                    value instanceof String text && formats.size() > 1 && Moments.isLocal(text);
             if (formats.size() == 1 || !truths.isEmpty()) {
                 resemblance.addOdd(value);
             }
@@ -401,6 +414,47 @@ public final class ColumnProfile {
         formats.remove(isDayFirst ? ValueFormat.MONTH_FIRST_TIME : ValueFormat.DAY_FIRST_TIME);
     }
 
+    /** Sets the zone of the times without an offset, which are otherwise those of UTC. */
+    public void setZone(ZoneId local) {
+        zone = Optional.of(local);
+    }
+
+    public boolean hasZone() {
+        return zone.isPresent();
+    }
+
+    /** Whether it has times without an offset, and no zone for them. */
+    public boolean assumesUtc() {
+        return hasLocalTimes && zone.isEmpty();
+    }
+
+    /** See {@link Moments#inZone}. */
+    public @Nullable Object zoned(@Nullable Object cell, @Nullable Object value) {
+        return zone.isEmpty() ? value : Moments.inZone(zone.get(), name, cell, value);
+    }
+
+    /**
+     * Whether all values are numbers that JSON has in quotes, and nothing has declared them
+     * strings.
+     */
+    public boolean hasQuotedNumbers() {
+        return hasStrings
+                && chosenType.isEmpty()
+                && declaredTypes.isEmpty()
+                && earlier.isEmpty()
+                && apparentFormat()
+                        .filter(each -> each != ValueFormat.TEXT && NUMBERS.contains(each))
+                        .isPresent();
+    }
+
+    /** Whether the numbers of a new column, and its name, are those of dates in Excel. */
+    public boolean looksLikeSerialDates() {
+        return resemblance.hasSerialDates()
+                && earlier.isEmpty()
+                && chosenType.isEmpty()
+                && WordNames.words(name).stream().anyMatch(DATE_NAME.asMatchPredicate());
+    }
+
     public ShapeProfile shapes() {
         return shapes;
     }
@@ -533,8 +587,15 @@ public final class ColumnProfile {
         chosenType = Optional.of(type);
     }
 
-    /** Sets the type that a file declares. If files disagree, the values decide. */
+    /**
+     * Sets the type that a file declares. If files disagree, decimals get wider, and else the
+     * values decide.
+     */
     public void setDeclaredType(String type) {
+        if (type.equals(Parquet.LOCAL_TIMES)) {
+            hasLocalTimes = true;
+            return;
+        }
         declaredTypes.add(type);
         mustBeText |=
                 type.equals(ValueFormat.TEXT.type()) || type.equals("Blob") || isDeclaredJson();
@@ -591,10 +652,24 @@ public final class ColumnProfile {
     }
 
     private Optional<String> declared() {
+        if (declaredTypes.size() > 1
+                && declaredTypes.stream().allMatch(type -> type.startsWith("Decimal("))) {
+            return declaredTypes.stream()
+                    .map(type -> (ValueType.Decimal) Schemas.property("p", type).type())
+                    .reduce(ColumnProfile::wider)
+                    .map(Object::toString);
+        }
         return declaredTypes.stream()
                 .findFirst()
                 .filter(_ -> declaredTypes.size() == 1)
                 .map(type -> type.startsWith("[") ? shapes.listType(type) : type);
+    }
+
+    /** Beyond the largest precision, the load rejects a value that does not fit. */
+    private static ValueType.Decimal wider(ValueType.Decimal one, ValueType.Decimal other) {
+        int scale = Math.max(one.scale(), other.scale());
+        int whole = Math.max(one.precision() - one.scale(), other.precision() - other.scale());
+        return new ValueType.Decimal(Math.min(ValueFormat.EXACT_DIGITS, whole + scale), scale);
     }
 
     private String typeOfValues() {

@@ -1,16 +1,20 @@
 package dev.hedgerow.imports.column;
 
 import dev.hedgerow.files.Utf8Literals;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
 import java.time.format.ResolverStyle;
 import java.time.temporal.ChronoField;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -124,6 +128,40 @@ final class Moments {
                             + (parts.group(4).equalsIgnoreCase("P") ? 12 : 0);
         }
         return time(date + (hour < 10 ? "T0" : "T") + hour + parts.group(3));
+    }
+
+    /** Whether a text has a time of day, and no offset after it. */
+    static boolean isLocal(String text) {
+        int colon = text.indexOf(':');
+        return colon > 0 && text.chars().skip(colon).noneMatch(Moments::beginsOffset);
+    }
+
+    /**
+     * Moves a time without an offset, which the formats read as UTC, into a zone.
+     *
+     * @param value what a format has made of the cell
+     * @throws HedgerowException ROWS_INVALID for a time that the zone skips or repeats
+     */
+    static @Nullable Object inZone(
+            ZoneId zone, String column, @Nullable Object cell, @Nullable Object value) {
+        if (!(cell instanceof String text && isLocal(text))
+                || !(value instanceof String utc && utc.endsWith("Z"))) {
+            return value;
+        }
+        LocalDateTime local = LocalDateTime.parse(utc.substring(0, utc.length() - 1));
+        List<ZoneOffset> offsets = zone.getRules().getValidOffsets(local);
+        if (offsets.size() != 1) {
+            throw HedgerowException.of(
+                    Failure.ROWS_INVALID,
+                    "A time in the column %s must occur exactly once in %s, got '%.100s', when the clocks change: write it in ISO 8601 with its offset, or give the zone as an offset such as +01:00"
+                            .formatted(column, zone, text));
+        }
+        return local.toInstant(offsets.getFirst()).toString();
+    }
+
+    /** The U is that of UTC. */
+    static boolean beginsOffset(int c) {
+        return c == 'Z' || c == 'z' || c == '+' || c == '-' || c == 'U';
     }
 
     /** The days since 1970 of the years 1 to 9999. */

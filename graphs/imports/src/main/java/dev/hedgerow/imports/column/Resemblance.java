@@ -20,7 +20,11 @@ final class Resemblance {
             Pattern.compile(
                     "(\\p{L}{3,9},? )?([0-9]{1,4}([-./])[0-9]{1,2}\\3|[0-9]{1,2}\\.?[-/ ]\\p{L}{3,9}\\.?[-/ ]|\\p{L}{3,9}\\.? [0-9]{1,2},? )[0-9]{2,4}([,\\hT].*)?");
 
+    /** Excel's numbers of the days from 1954 to 2064. */
+    private static final Pattern SERIAL = Pattern.compile("[2-5][0-9]{4}([.,][0-9]+)?");
+
     private int sampled;
+    private int serials;
     private int numbers;
     private int dates;
     private Optional<String> odd = Optional.empty();
@@ -41,6 +45,7 @@ final class Resemblance {
                 dates++;
             } else if (cell instanceof Number || (!isTyped && NUMBER.matcher(text).matches())) {
                 numbers++;
+                serials += SERIAL.matcher(cell.toString().strip()).matches() ? 1 : 0;
             }
         }
     }
@@ -54,6 +59,10 @@ final class Resemblance {
 
     boolean hasNumbers() {
         return 2 * numbers > sampled;
+    }
+
+    boolean hasSerialDates() {
+        return sampled > 0 && serials == sampled;
     }
 
     boolean hasDates() {

@@ -21,9 +21,10 @@ final class Spellings {
     private static final int UUID = 1;
     private static final int DATE = 2;
     private static final int INSTANT = 3;
+    private static final int LOCAL_TIME = 4;
 
     /** The classes of numbers follow. */
-    private static final int NUMBERS = 4;
+    private static final int NUMBERS = 5;
 
     private static final int WHOLE_DIGITS_MAX = 18;
     private static final int DECIMALS_MAX = 20;
@@ -64,7 +65,17 @@ final class Spellings {
         if (Cells.isDate(cells, row)) {
             return DATE;
         }
-        return Cells.instant(cells, row) == Utf8Literals.NONE ? OTHER_TEXT : INSTANT;
+        if (Cells.instant(cells, row) == Utf8Literals.NONE) {
+            return OTHER_TEXT;
+        }
+        for (int at = cells.textTo(row) - 1;
+                at > cells.textFrom(row) + "2026-01-31".length();
+                at--) {
+            if (Moments.beginsOffset(cells.text()[at])) {
+                return INSTANT;
+            }
+        }
+        return LOCAL_TIME;
     }
 
     private static int ofInteger(long number) {

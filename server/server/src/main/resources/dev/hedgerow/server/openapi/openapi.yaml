@@ -3703,8 +3703,9 @@ components:
         names: {type: array, items: {type: string}, description: "The columns of a CSV file without a header"}
         padShortRows: {type: boolean, description: "Whether the fields that a row of a CSV file lacks are null; by default, such a row is an error"}
         skipLines: {type: integer, description: "The number of lines above the header of a CSV file; by default, a title there is an error"}
-        skipTotals: {type: boolean, description: "Whether the rows of a CSV file that begin with a word such as Total are left out; by default, it is an error if the last row does"}
-        dateFormats: {type: object, additionalProperties: {type: string}, description: "By column, the pattern of its dates, such as `d/M/yy` or `dd-MMM-yyyy HH:mm`"}
+        skipTotals: {type: boolean, description: "Whether the rows of a CSV file with a label such as Total or North Total are left out; by default, such a row is an error"}
+        dateFormats: {type: object, additionalProperties: {type: string}, description: "By column, the pattern of its dates, such as `d/M/yy` or `dd-MMM-yyyy HH:mm`; or `excel` or `excel-time` for Excel's serial numbers"}
+        timeZone: {type: string, description: "The time zone of the times without an offset, such as `Europe/Berlin`; by default they are read as UTC, with a note"}
       additionalProperties: false
     FindRequest:
       description: "A search by property values."
@@ -3939,13 +3940,14 @@ components:
     ImportProposal:
       description: "A proposal, with the first rows of each file."
       type: object
-      required: [schema, tables, problems, losses, unused, queries, samples, captions]
+      required: [schema, tables, problems, losses, unused, notes, queries, samples, captions]
       properties:
         schema: {type: string, description: "In the schema language"}
         tables: {type: array, items: {$ref: "#/components/schemas/ProposedTable"}}
         problems: {type: array, items: {$ref: "#/components/schemas/RowProblem"}, description: "Rows that cannot be loaded as they are"}
         losses: {type: array, items: {$ref: "#/components/schemas/RowProblem"}, description: "The problems by which a load would drop or guess values"}
         unused: {type: array, items: {type: string}, description: "Files without rows, and those for which the schema has no type"}
+        notes: {type: array, items: {type: string}, description: "What the import assumes or leaves out, and how to change that, such as times without a zone"}
         queries: {type: array, items: {type: string}, description: "Cypher queries for the graph, the best ones first"}
         samples: {type: object, additionalProperties: {type: array, items: {type: object, additionalProperties: {}}}, description: "The first rows of each file, for up to 200 files"}
         graph: {$ref: "#/components/schemas/ProposedGraph", description: "In place of tables, for files that describe a graph"}

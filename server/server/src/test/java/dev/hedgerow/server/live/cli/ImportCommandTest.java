@@ -144,7 +144,7 @@ class ImportCommandTest {
                                 "--skip-totals",
                                 "--dry-run"))
                 .isZero();
-        assertThat(output()).contains("'3/15/26'", "--date-format");
+        assertThat(output()).contains("'3/15/26'", "--date-format").doesNotContain("--null");
         assertThat(
                         run(
                                 "import",
@@ -171,6 +171,43 @@ class ImportCommandTest {
                                 "csv"))
                 .isZero();
         assertThat(output().lines().skip(1)).containsExactly("18,5");
+    }
+
+    @Test
+    void datasetRemembersItsTimeZone() throws IOException {
+        String visits = file("zoned/visits.csv", "id,seen\n1,2026-07-01 09:05\n").toString();
+
+        assertThat(run("import", "zoned", visits, "--dry-run")).isZero();
+        assertThat(output()).contains("seen has times without a zone", "--time-zone");
+        assertThat(run("import", "zoned", visits, "--time-zone", "Europe/Berlin", "--yes"))
+                .as(this::output)
+                .isZero();
+        file("zoned/visits.csv", "id,seen\n1,2026-07-01 09:05\n2,2026-01-01 09:05\n");
+        assertThat(run("import", "zoned", visits, "--yes")).as(this::output).isZero();
+
+        out.reset();
+        assertThat(
+                        run(
+                                "query",
+                                "zoned",
+                                "MATCH (v) RETURN v.seen.hour ORDER BY v.id",
+                                "--format",
+                                "csv"))
+                .isZero();
+        assertThat(output().lines().skip(1)).containsExactly("7", "8");
+    }
+
+    @Test
+    void nullIsOfferedOnlyForACellWithoutAValue() throws IOException {
+        String rows =
+                "{\"id\":1,\"a\":1.5,\"b\":1}\n{\"id\":2,\"a\":2.5,\"b\":2}\n{\"id\":3,\"a\":\"20.10\",\"b\":\"soon\"}\n";
+
+        assertThat(run("import", "odd", file("odd/bills.jsonl", rows).toString(), "--dry-run"))
+                .isZero();
+
+        assertThat(output())
+                .contains("'20.10'", "without quotes", "--null=soon")
+                .doesNotContain("--null=20");
     }
 
     @Test
