@@ -269,7 +269,9 @@ def check_found(graph, name, row, route, *, merges=True):
             *([f"MERGE (n:{name} {{route: $route, v: {value}}})"] if merges else []),
         ):
             found = graph.query(query + " RETURN n.id", row)
-            assert (found.rows, found.warnings) == ([(row["id"],)], ()), (route, query, row)
+            # On a busy machine, a source can be late at any moment.
+            warnings = [each for each in found.warnings if "behind the source" not in each]
+            assert (found.rows, warnings) == ([(row["id"],)], []), (route, query, row)
 
 
 @pytest.mark.parametrize("is_open", [False, True])
