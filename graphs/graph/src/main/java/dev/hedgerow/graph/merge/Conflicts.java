@@ -38,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Conflicts {
     private final boolean isOfBranches;
+    private final SideNames names;
     private final RowMapper rowMapper;
     private final Map<String, Resolution> resolutions;
     private final @Nullable Resolution otherwise;
@@ -55,6 +56,7 @@ final class Conflicts {
             Violations violations,
             MergePreview.Page listing) {
         this.isOfBranches = request.source() == MergeRequest.Source.BRANCH;
+        this.names = SideNames.of(request);
         this.rowMapper = rowMapper;
         this.resolutions = request.resolutions();
         this.otherwise = request.otherwise().orElse(null);
@@ -258,9 +260,9 @@ final class Conflicts {
         }
     }
 
-    private static String describe(DroppedWrites.Write write, boolean byOurs) {
-        String writer = byOurs ? "here" : "there";
-        String other = byOurs ? "there" : "here";
+    private String describe(DroppedWrites.Write write, boolean byOurs) {
+        String writer = byOurs ? names.ours() : names.theirs();
+        String other = byOurs ? names.theirs() : names.ours();
         return write.property()
                 .map(each -> "%s was set %s and dropped %s".formatted(each.name(), writer, other))
                 .orElseGet(() ->

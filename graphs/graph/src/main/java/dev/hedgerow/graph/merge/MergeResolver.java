@@ -288,8 +288,11 @@ final class MergeResolver implements AutoCloseable {
         if (edge.isPresent()
                 && !threeWay.settleWhole(
                         row,
-                        "it was deleted there, and has the relationship %s here"
-                                .formatted(edge.get().text()),
+                        "it was deleted %s, and has the relationship %s %s"
+                                .formatted(
+                                        threeWay.names().theirs(),
+                                        edge.get().text(),
+                                        threeWay.names().ours()),
                         edge.get())) {
             return true;
         }

@@ -220,10 +220,18 @@ final class ThreeWayMerge {
         }
     }
 
-    private static String againstDeletion(RowVersions row, String change) {
-        return row.ours() == null
-                ? "it was deleted here and %s there".formatted(change)
-                : "it was %s here and deleted there".formatted(change);
+    SideNames names() {
+        return SideNames.of(request);
+    }
+
+    private String againstDeletion(RowVersions row, String change) {
+        boolean isOurs = row.ours() == null;
+        return "it was %s %s and %s %s"
+                .formatted(
+                        isOurs ? "deleted" : change,
+                        names().ours(),
+                        isOurs ? change : "deleted",
+                        names().theirs());
     }
 
     /**
@@ -660,7 +668,9 @@ final class ThreeWayMerge {
     /** Whether a relationship that ours lacks stays, although an end is missing. */
     boolean keepsWithoutEnd(RowVersions row) {
         String problem =
-                row.base() == null ? "it was added there" : againstDeletion(row, "changed");
+                row.base() == null
+                        ? "it was added " + names().theirs()
+                        : againstDeletion(row, "changed");
         Resolution.Choice choice = wholeRow(row, MergeConflict.Kind.DELETED_AND_CHANGED, problem);
         return choice instanceof Resolution.Theirs
                 || (choice instanceof Resolution.Base && row.base() != null);

@@ -111,7 +111,7 @@ class SchemaConversionTest {
 
         var conflict = server.get(review + "/conflicts").json().at("/conflicts/0/conflict");
         assertThat(conflict.get("problem").asString())
-                .isEqualTo("A[b]: note was set here and dropped there");
+                .isEqualTo("A[b]: note was set on main and dropped on dev");
         var _ = query("g", "main", "MATCH (a:A {k: 'b'}) REMOVE a.note");
         assertThat(server.get(review).body()).contains("convert A.price", "drop A.note");
         assertThat(

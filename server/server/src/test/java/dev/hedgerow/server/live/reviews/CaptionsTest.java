@@ -115,7 +115,7 @@ edge Twin: Town -> Town @card(0..1)
 
         assertThat(conflicts.findValuesAsString("problem"))
                 .containsExactly(
-                        "Town \"Jena\": it was deleted there, and has the relationship Town \"Bonn\" -Road-> Town \"Jena\" here; the choice includes its relationship");
+                        "Town \"Jena\": it was deleted on b, and has the relationship Town \"Bonn\" -Road-> Town \"Jena\" on main; the choice includes its relationship");
     }
 
     @Test

@@ -510,7 +510,7 @@ final class ReviewGroupsTest {
 
         assertThat(get(undo).at("/effect/openConflicts").asInt()).isEqualTo(1);
         assertThat(get(undo + "/conflicts").toString())
-                .contains("it was deleted and created again here and deleted there");
+                .contains("it was deleted and created again on main and deleted on ");
     }
 
     @Test
