@@ -16,6 +16,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -275,7 +276,7 @@ public final class DatasetChanges implements AutoCloseable {
                     all.put(
                             name.toString(),
                             value instanceof List<?> list
-                                    ? list
+                                    ? list.stream().map(DatasetChanges::inWords).toList()
                                     : Stream.ofNullable(value).toList()));
         } else if (!table.options().isEmpty()) {
             all.put("options", List.of(table.options()));
@@ -299,6 +300,21 @@ public final class DatasetChanges implements AutoCloseable {
         all.put("formats", List.copyOf(table.parseRules().formats().entrySet()));
         all.put("repeated keys", List.copyOf(table.parseRules().repeated().entrySet()));
         return all;
+    }
+
+    /** An element of an option. An answer about a column or file reads "city renamed to town". */
+    private static String inWords(@Nullable Object element) {
+        if (!(element instanceof Map<?, ?> answer && answer.get("kind") instanceof String kind)) {
+            return String.valueOf(element);
+        }
+        boolean isOfFile = "".equals(answer.get("column"));
+        return (isOfFile ? "its file" : answer.get("column"))
+                + " "
+                + kind.toLowerCase(Locale.ROOT)
+                + ("".equals(answer.get("name"))
+                        ? ""
+                        : (isOfFile ? " from " : " to ") + answer.get("name"))
+                + (Objects.equals(answer.get("active"), false) ? " (not in use)" : "");
     }
 
     private static List<String> changedSettings(
