@@ -82,6 +82,15 @@ await noor.getByRole("button", { name: /^Continue with/ }).click();
 await signIn(noor, "noor");
 await noor.getByRole("button", { name: "Sign out" }).waitFor();
 await noor.getByText("0 of 1 approval").waitFor();
+
+// a session that ends is renewed in another tab, and the page keeps what was typed
+const comment = noor.getByPlaceholder("Add a comment");
+await comment.fill("Looks sweet");
+await noor.context().clearCookies({ name: /^hedgerow-/ });
+await noor.getByRole("button", { name: "Comment", exact: true }).click();
+await noor.getByRole("button", { name: /^Continue with/ }).click();
+await noor.getByText("Your session has ended").waitFor({ state: "detached" });
+assert.equal(await comment.inputValue(), "Looks sweet");
 await noor.getByRole("button", { name: "Approve" }).click();
 await noor.getByRole("button", { name: "Merge 1 change" }).click();
 await noor.getByRole("button", { name: "Request changes" }).waitFor({ state: "detached" });

@@ -10,6 +10,7 @@ import {
     Keyboard,
     Link2,
     LogOut,
+    Rocket,
     SquareTerminal,
     SunMoon,
     Table2,
@@ -24,6 +25,7 @@ import { setTheme, useTheme } from "./base/theme";
 import { caption, hue, keyText } from "./base/values";
 import { Dialog } from "./dialog";
 import { useServerPlaces } from "./operate/places";
+import { parameterTexts } from "./query/parameters";
 import { RunStored } from "./query/stored";
 import { type FoundNode, findNodes } from "./query/find";
 import { Highlighted, type Match, searchNodes } from "./query/search";
@@ -40,7 +42,7 @@ export const singleKeysAreOn = (): boolean => localStorage.getItem(SINGLE_KEYS) 
 
 export const openFind = (): void => void window.dispatchEvent(new Event(OPEN_FIND));
 
-function placesOf(graph: string): Choice[] {
+function placesOf(graph: string, at: string): Choice[] {
     const place = (to: Place, text: string, icon: ReactNode): Choice => ({
         id: text,
         text,
@@ -49,17 +51,18 @@ function placesOf(graph: string): Choice[] {
         run: () => go(to),
     });
     return [
-        place({ view: "query", graph }, "Query", <SquareTerminal />),
+        place({ view: "query", graph, at }, "Query", <SquareTerminal />),
         place({ view: "graph", graph }, "Overview", <House />),
-        place({ view: "data", graph }, "Data", <Table2 />),
-        place({ view: "schema", graph }, "Schema", <Workflow />),
+        place({ view: "data", graph, at }, "Data", <Table2 />),
+        place({ view: "schema", graph, at }, "Schema", <Workflow />),
         place({ view: "reviews", graph }, "Reviews", <GitPullRequestArrow />),
         place({ view: "branches", graph }, "Branches", <GitBranch />),
         place({ view: "history", graph }, "History", <History />),
+        place({ view: "releases", graph }, "Releases", <Rocket />),
     ];
 }
 
-function nodeChoices(graph: string, schema: Schema, nodes: FoundNode[]): Choice[] {
+function nodeChoices(at: string, schema: Schema, nodes: FoundNode[]): Choice[] {
     return nodes.map(({ text, node }) => ({
         id: `${node.type} ${keyText(node.key)}`,
         // the server has already matched the text
@@ -67,13 +70,13 @@ function nodeChoices(graph: string, schema: Schema, nodes: FoundNode[]): Choice[
         label: <TypeName hue={hue(schema, node.type)}>{caption(node)}</TypeName>,
         hint: node.type,
         group: "Nodes",
-        run: () => go({ view: "node", graph, type: node.type, key: keyText(node.key) }),
+        run: () => go({ view: "node", graph: schema.graph, type: node.type, key: keyText(node.key), at }),
     }));
 }
 
-/** Hits of the indexes, without the nodes that are listed by their name already. */
-function matchChoices(graph: string, schema: Schema, matches: Match[], named: Choice[]): Choice[] {
-    return nodeChoices(graph, schema, matches)
+/** Hits of the search, without the nodes that are listed by their name already. */
+function matchChoices(at: string, schema: Schema, matches: Match[], named: Choice[]): Choice[] {
+    return nodeChoices(at, schema, matches)
         .map((choice, index): Choice => {
             const passage = matches[index]?.passage;
             return {
@@ -94,41 +97,54 @@ function useFound<T>(
     text: string,
     pauseMs: number,
     lookup: ((text: string, signal: AbortSignal) => Promise<T[]>) | undefined,
-): T[] {
-    const [found, setFound] = useState<T[]>([]);
+) {
+    const [last, setLast] = useState<{ text: string; found: T[]; error?: Error }>({ text: "", found: [] });
+    const words = lookup && text.trim().length >= 2 ? text.trim() : "";
     useEffect(() => {
-        if (!lookup || text.trim().length < 2) {
-            setFound([]);
+        if (!lookup || words === "") {
             return undefined;
         }
         const control = new AbortController();
         const timer = setTimeout(() => {
-            lookup(text.trim(), control.signal).then(setFound, () => undefined);
+            lookup(words, control.signal).then(
+                (found) => setLast({ text: words, found }),
+                (error: Error) => control.signal.aborted || setLast({ text: words, found: [], error }),
+            );
         }, pauseMs);
         return () => {
             clearTimeout(timer);
             control.abort();
         };
-    }, [lookup, pauseMs, text]);
-    return found;
+    }, [lookup, pauseMs, words]);
+    return words === ""
+        ? { found: [], error: undefined, isPending: false }
+        : { ...last, isPending: last.text !== words };
 }
 
-/** Nodes whose key or name contains the text, then those that the indexes of the graph find. */
-function useNodeChoices(graph: string, schema: Schema | undefined, text: string): Choice[] {
+/** Nodes whose key or name contains the text, then those with its words. `note` says why there can be more. */
+function useNodeChoices(schema: Schema | undefined, at: string, text: string) {
     const byName = useMemo(
-        () => schema && ((words: string, signal: AbortSignal) => findNodes(graph, schema, words, signal)),
-        [graph, schema],
+        () => schema && ((words: string, signal: AbortSignal) => findNodes(schema, at, words, signal)),
+        [at, schema],
     );
-    const byIndex = useMemo(
-        () =>
-            schema?.searchable ? (words: string, signal: AbortSignal) => searchNodes(graph, words, signal) : undefined,
-        [graph, schema],
+    const byWords = useMemo(
+        () => schema && ((words: string, signal: AbortSignal) => searchNodes(schema.graph, at, words, signal)),
+        [at, schema],
     );
     const nodes = useFound(text, TYPING_MS, byName);
-    const matches = useFound(text, SEARCH_TYPING_MS, byIndex);
-    const named = schema ? nodeChoices(graph, schema, nodes) : [];
-    return schema ? [...named, ...matchChoices(graph, schema, matches, named)] : [];
+    const matches = useFound(text, SEARCH_TYPING_MS, byWords);
+    const named = schema ? nodeChoices(at, schema, nodes.found) : [];
+    const error = nodes.error ?? matches.error;
+    return {
+        nodes: schema ? [...named, ...matchChoices(at, schema, matches.found, named)] : [],
+        note:
+            nodes.isPending || matches.isPending
+                ? "Searching …"
+                : error && `Not all nodes were searched. ${error.message}`,
+    };
 }
+
+type Stored = { graph: string; at: string; query: StoredQuery };
 
 function Find({
     place,
@@ -139,18 +155,19 @@ function Find({
     place: Place;
     onClose: () => void;
     openKeys: () => void;
-    openStored: (stored: { graph: string; query: StoredQuery }) => void;
+    openStored: (stored: Stored) => void;
 }) {
     const serverPlaces = useServerPlaces();
     const graph = ("graph" in place && place.graph) || "";
+    const at = ("at" in place && place.at) || "main";
     const [text, setText] = useState("");
     const graphs = useGraphs().data?.graphs ?? [];
-    const schema = useSchema(graph, undefined, graph !== "").data;
-    const nodes = useNodeChoices(graph, schema, text);
+    const schema = useSchema(graph, at, graph !== "").data;
+    const { nodes, note } = useNodeChoices(schema, at, text);
     const queries = useStoredQueries(graph, graph !== "").data?.queries ?? [];
     const theme = useTheme();
     const choices: Choice[] = [
-        ...(graph ? placesOf(graph) : []),
+        ...(graph ? placesOf(graph, at) : []),
         ...nodes,
         ...queries.map((query): Choice => ({
             id: `query ${query.name}`,
@@ -160,8 +177,8 @@ function Find({
             group: "Queries",
             run: () =>
                 query.cypher && !query.types && query.kind !== "mutation"
-                    ? go({ view: "query", graph, text: query.cypher })
-                    : openStored({ graph, query }),
+                    ? go({ view: "query", graph, at, text: query.cypher, parameters: parameterTexts(query.parameters) })
+                    : openStored({ graph, at, query }),
         })),
         ...(schema?.nodes ?? []).map((type): Choice => ({
             id: `type ${type.name}`,
@@ -169,7 +186,7 @@ function Find({
             label: <TypeName hue={hue(schema, type.name)}>{type.name}</TypeName>,
             hint: "show some",
             group: "Types",
-            run: () => go({ view: "query", graph, text: `MATCH (n:${name(type.name)}) RETURN n LIMIT 50` }),
+            run: () => go({ view: "query", graph, at, text: `MATCH (n:${name(type.name)}) RETURN n LIMIT 50` }),
         })),
         ...graphs
             .filter((each) => each.name !== graph)
@@ -217,10 +234,13 @@ function Find({
         <Dialog label="Find or run" className="find-dialog" onClose={onClose}>
             <Picker
                 label="Find or run"
-                placeholder={graph ? `Find in ${graph}, or run an action` : "Find or run"}
+                placeholder={
+                    graph ? `Find in ${graph}${at === "main" ? "" : `@${at}`}, or run an action` : "Find or run"
+                }
                 choices={choices}
                 onDone={onClose}
                 onText={setText}
+                note={note}
             />
         </Dialog>
     );
@@ -292,7 +312,7 @@ export const isSingleKey = (event: KeyboardEvent): boolean =>
 
 export function Overlays({ place }: { place: Place }) {
     const [open, setOpen] = useState<"find" | "keys" | null>(null);
-    const [stored, setStored] = useState<{ graph: string; query: StoredQuery } | null>(null);
+    const [stored, setStored] = useState<Stored | null>(null);
     useEffect(() => {
         const press = (event: KeyboardEvent) => {
             if ((event.ctrlKey || event.metaKey) && event.key.toLowerCase() === "k") {

@@ -1,23 +1,51 @@
 /** The session of this browser. The page itself keeps no code, and only half of a token. */
-import type { Session, SignIn } from "hedgerow-client/api";
+import type { Self, Session, SignIn } from "hedgerow-client/api";
 import { setSignedOut } from "./base/connection";
 import { client } from "./base/data";
 import { showGraph } from "./base/live";
 import { request } from "./base/request";
-import { keepSecret, sessionHeader } from "./base/secret";
+import { keepSecret, onSecret, secret as kept, sessionHeader } from "./base/secret";
+import { claim } from "./base/storage";
 
 /** Why the link of `hedgerow up` did not sign in. */
 export let linkFailure: Error | null = null;
+
+const secretAtLoad = kept();
+
+// A page belongs to its first caller. For another one it starts again, without what the first has typed and read.
+client.getQueryCache().subscribe(({ query }) => {
+    const caller = query.queryKey[0] === "caller" && (query.state.data as Self | undefined);
+    if (caller && !claim(caller, kept() === secretAtLoad)) {
+        leave();
+    }
+});
+
+function leave(): void {
+    document.body.replaceChildren();
+    location.assign("/");
+}
 
 function begin(secret: string): void {
     keepSecret(secret);
     showGraph();
 }
 
+/** Continues with a new session. The views keep their state. */
+async function resume(): Promise<void> {
+    await client.invalidateQueries({ queryKey: ["caller"] });
+    if (client.getQueryState(["caller"])?.status === "success") {
+        showGraph();
+        setSignedOut(false);
+        await client.invalidateQueries();
+    }
+}
+
+// all windows share the session
+onSecret(() => (kept() === "" ? leave() : void resume()));
+
 export async function signIn(secret: SignIn): Promise<void> {
     begin((await request<Session>("POST", "/v1/session", { body: secret })).secret!);
-    setSignedOut(false);
-    await client.resetQueries();
+    await resume();
 }
 
 const codeInAddress = (): string | null => new URLSearchParams(location.hash.slice(1)).get("code");

@@ -30,6 +30,17 @@ export function SignIn({ again = false }: { again?: boolean }) {
         }
     }, []);
 
+    const userField = useRef<HTMLInputElement>(null);
+    const hasPasswords = options?.passwords === true;
+    useEffect(() => {
+        // the field arrives after the dialog has opened, and must not take the focus from someone who types
+        if (hasPasswords && !dialog.current!.querySelector<HTMLInputElement>("#token")!.value) {
+            userField.current!.focus();
+        }
+    }, [hasPasswords]);
+    /** After an ended session the provider gets its own tab, because leaving this page would lose its state. */
+    const visit = (url: string) => (again ? void window.open(url, "_blank", "noopener") : leaveFor(url));
+
     const submit = (event: FormEvent<HTMLFormElement>) => {
         event.preventDefault();
         setBusy(true);
@@ -44,19 +55,26 @@ export function SignIn({ again = false }: { again?: boolean }) {
                 <Logo />
                 <h1 id="signin">{again ? "Your session has ended" : "Sign in to Hedgerow"}</h1>
                 {options?.provider && (
-                    <Button primary onClick={() => leaveFor(`${options.provider!.publicUrl}/sign-in/oidc${query}`)}>
+                    <Button primary onClick={() => visit(`${options.provider!.publicUrl}/sign-in/oidc${query}`)}>
                         <LogIn /> Continue with {new URL(options.provider.issuer).hostname}
                     </Button>
                 )}
                 <p>
-                    {again ? "Nothing on this page is lost. " : ""}
-                    Open the link that <code>hedgerow up</code> prints, or enter an access token. The administrator's is
-                    in the file <code>token</code> of the data directory.
+                    {again ? "Nothing on this page is lost if the same user signs in. " : ""}
+                    {hasPasswords ? (
+                        "Enter your user name and password, or only an access token."
+                    ) : (
+                        <>
+                            Open the link that <code>hedgerow up</code> prints, or enter an access token. The
+                            administrator's is in the file <code>token</code> of the data directory.
+                        </>
+                    )}
                 </p>
                 {options?.passwords && (
                     <>
                         <label htmlFor="user">User name</label>
                         <input
+                            ref={userField}
                             id="user"
                             autoComplete="username"
                             value={user}

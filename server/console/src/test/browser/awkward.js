@@ -206,8 +206,8 @@ for (const graph of ["typed", "open"]) {
         assert.deepEqual(await defectsOf(`${graph}-script`), []);
         await statements.first().click();
         await click("Export");
-        await option("CSV");
-        await page.getByText("Cannot export the rows").waitFor();
+        // the export of a write does not run it again
+        await Promise.all([page.waitForEvent("download"), option("CSV")]);
         assert.deepEqual((await query("MATCH (i:Item) WHERE i.id < 0 RETURN i.id")).rows, [[-1]]);
     });
 

@@ -6,21 +6,12 @@ import { createInterface } from "node:readline";
 import { chromium } from "playwright-core";
 import { compareLayout } from "./layout.js";
 
-export const { SERVER_URL, SERVER_TOKEN, SERVER_LINK } = process.env;
+export * from "./server.js";
+
 const { CHROMIUM, SCREENSHOTS } = process.env;
 /** Less than the interval at which a page with events polls. */
 const WAIT_MS = 25_000;
 const axe = await readFile(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
-
-/** A request to the REST API, with the administrator's token or another one. */
-export async function api(method, path, body, token = SERVER_TOKEN) {
-    const headers = { Authorization: `Bearer ${token}`, "Content-Type": "application/json" };
-    const response = await fetch(SERVER_URL + path, { method, headers, body: JSON.stringify(body) });
-    assert.ok(response.ok, `${path}: ${await response.clone().text()}`);
-    return response.json();
-}
-
-export const link = (path) => SERVER_URL + path;
 
 /** Asks `ConsoleTest` to `kill N` or `start N`, a member of its cluster, and waits until it has. */
 export async function control(command) {

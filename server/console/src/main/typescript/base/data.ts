@@ -17,7 +17,6 @@ import { NoAnswer } from "hedgerow-client/http";
 import { onReturn } from "./connection";
 import { isLive, listen, refreshMs } from "./live";
 import { request } from "./request";
-import type { NodeCell } from "./values";
 
 const RETRIES = 3;
 
@@ -198,20 +197,3 @@ export const useOperations = (state = "", graph = "") =>
         refetchInterval: ({ state: { data } }) =>
             data?.pages.some(({ operations }) => operations.some((each) => !each.endedAt)) ? 500 : refreshMs(),
     });
-
-export interface FoundNode extends Pick<NodeCell, "name" | "elementId"> {
-    commit: string;
-    node: NodeCell;
-}
-
-/** A node at a version of the graph. */
-export function useNode(graph: string, type: string, key: string, at: string, enabled = true) {
-    const path = `${graphPath(graph)}/nodes/${encodeURIComponent(type)}/${encodeURIComponent(key)}`;
-    return useQuery({
-        queryKey: ["node", graph, type, key, at],
-        placeholderData: undefined,
-        enabled,
-        queryFn: ({ signal }) => get<FoundNode>(`${path}?numbers=safe&${view(at)}`, signal),
-        select: ({ commit, node, name, elementId }) => ({ commit, node: { ...node, name, elementId } }),
-    });
-}

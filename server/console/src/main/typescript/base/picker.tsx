@@ -1,6 +1,7 @@
 /** A list of choices with a field that filters them. Menus and the search of the console are pickers. */
 import { Fragment, type KeyboardEvent, type ReactNode, useEffect, useId, useRef, useState } from "react";
 import { Check, ChevronDown, Search } from "lucide-react";
+import { count } from "./format";
 
 export interface Choice {
     id: string;
@@ -25,6 +26,8 @@ interface PickerOptions {
     /** Called with the text of the field, for choices that depend on it. */
     onText?: (text: string) => void;
     empty?: ReactNode;
+    /** Why the choices can be incomplete. */
+    note?: string | undefined;
 }
 
 /** Words in any order; choices that begin with the text come first. */
@@ -32,15 +35,20 @@ function matching(choices: Choice[], text: string): Choice[] {
     const words = text.toLowerCase().split(/\s+/).filter(Boolean);
     const found = choices.filter((each) => words.every((word) => each.text.toLowerCase().includes(word)));
     const begins = (each: Choice) => (each.text.toLowerCase().startsWith(words[0] ?? "") ? 0 : 1);
-    return (words.length ? found.toSorted((a, b) => begins(a) - begins(b)) : found).slice(0, SHOWN_MAX);
+    return words.length ? found.toSorted((a, b) => begins(a) - begins(b)) : found;
 }
 
-export function Picker({ label, placeholder, choices, onDone, onText, empty }: PickerOptions) {
+export function Picker({ label, placeholder, choices, onDone, onText, empty, note }: PickerOptions) {
     const [text, setText] = useState("");
     const [active, setActive] = useState(0);
     const list = useRef<HTMLDivElement>(null);
     const id = useId();
-    const shown = grouped(matching(choices, text));
+    const found = matching(choices, text);
+    const shown = grouped(found);
+    const status =
+        found.length > shown.length
+            ? `Type to find ${count(found.length - shown.length)} more.`
+            : (note ?? (found.length === 0 && (empty ?? "Nothing has this name.")));
     const current = Math.min(active, shown.length - 1);
 
     useEffect(() => {
@@ -108,20 +116,18 @@ export function Picker({ label, placeholder, choices, onDone, onText, empty }: P
                     </Fragment>
                 ))}
             </div>
-            {shown.length === 0 && (
+            {status && (
                 <p className="picker-empty" role="status">
-                    {empty ?? "Nothing has this name."}
+                    {status}
                 </p>
             )}
         </div>
     );
 }
 
-/** The choices of a group next to each other, groups in the order of their first choice. */
-function grouped(choices: Choice[]): Choice[] {
-    const groups = [...new Set(choices.map((each) => each.group))];
-    return groups.flatMap((group) => choices.filter((each) => each.group === group));
-}
+/** The first choices of each group next to each other, groups in the order of their first choice. */
+const grouped = (choices: Choice[]): Choice[] =>
+    [...Map.groupBy(choices, (each) => each.group).values()].flatMap((group) => group.slice(0, SHOWN_MAX));
 
 /** A button that opens a picker below itself. */
 export function PickerButton({

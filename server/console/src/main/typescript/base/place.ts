@@ -1,5 +1,6 @@
 /** The places of the console and their addresses. */
 import { useSyncExternalStore } from "react";
+import { hasPassword } from "./passwords";
 
 export type Result = "table" | "graph" | "plan";
 
@@ -15,10 +16,28 @@ export type Place =
     | { view: "audit" }
     | { view: "backups"; of?: string }
     | { view: "graph"; graph: string }
-    | { view: "query"; graph: string; at?: string; base?: string | undefined; show?: Result; text?: string }
+    | {
+          view: "query";
+          graph: string;
+          at?: string;
+          base?: string | undefined;
+          show?: Result;
+          text?: string | undefined;
+          /** As typed. */
+          parameters?: Record<string, string>;
+      }
     | { view: "schema"; graph: string; at?: string; show?: "text" }
     | { view: "node"; graph: string; type: string; key: string; at?: string }
-    | { view: "data"; graph: string; type?: string; at?: string; where?: Record<string, string>; sort?: string }
+    | {
+          view: "data";
+          graph: string;
+          type?: string;
+          at?: string;
+          where?: Record<string, string>;
+          sort?: string;
+          /** Whether it shows the newest commit in place of a release. */
+          newest?: boolean | undefined;
+      }
     | { view: "history"; graph: string; at?: string }
     | { view: "commit"; graph: string; id: string }
     | { view: "branches"; graph: string }
@@ -28,6 +47,12 @@ export type Place =
     | { view: "unknown" };
 
 export type View = Place["view"];
+
+/** Whether `at` names a commit or a time, and no branch. */
+export const isMoment = (at: string): boolean => /^co_|^\d{4}-|~/.test(at);
+
+/** Whether a browser would remove this segment from a path, however it is escaped. */
+export const isDotSegment = (segment: string): boolean => /^\.{0,2}$/.test(segment);
 
 /** The address of a place. Queries are in the fragment, which browsers do not send to servers. */
 export function address(place: Place): string {
@@ -41,6 +66,12 @@ export function address(place: Place): string {
     }
     if ("show" in place && place.show && place.show !== "graph") {
         options.set("show", place.show);
+    }
+    if ("newest" in place && place.newest) {
+        options.set("newest", "true");
+    }
+    if (place.view === "node" && isDotSegment(place.key)) {
+        options.set("key", place.key);
     }
     const search = options.size > 0 ? `?${options}` : "";
     switch (place.view) {
@@ -64,9 +95,9 @@ export function address(place: Place): string {
         case "graph":
             return graph;
         case "node":
-            return `${graph}/node/${encodeURIComponent(place.type)}/${encodeURIComponent(place.key)}${search}`;
+            return `${graph}/node/${encodeURIComponent(place.type)}/${isDotSegment(place.key) ? "-" : encodeURIComponent(place.key)}${search}`;
         case "query":
-            return `${graph}/query${search}${place.text ? `#q=${encodeURIComponent(place.text)}` : ""}`;
+            return `${graph}/query${search}${queryOf(place)}`;
         case "data":
             return `${graph}/data${place.type ? `/${encodeURIComponent(place.type)}` : ""}${search}${rowsOf(place)}`;
         case "commit":
@@ -83,6 +114,23 @@ export function address(place: Place): string {
 }
 
 const FILTER = "where.";
+const PARAMETER = "$";
+
+/** The address has no query that can contain a password, because the browser's history would keep it. */
+function queryOf({ text, parameters = {} }: Extract<Place, { view: "query" }>): string {
+    const values = Object.entries(parameters).map(
+        ([name, typed]) => `&${PARAMETER}${encodeURIComponent(name)}=${encodeURIComponent(typed)}`,
+    );
+    return text && !hasPassword(text) ? `#q=${encodeURIComponent(text)}${values.join("")}` : "";
+}
+
+/** The options whose names have a prefix, without it. */
+const prefixed = (options: URLSearchParams, prefix: string): Record<string, string> =>
+    Object.fromEntries(
+        [...options]
+            .filter(([name]) => name.startsWith(prefix))
+            .map(([name, text]) => [name.slice(prefix.length), text]),
+    );
 
 /** Filters are in the fragment, as queries are. */
 function rowsOf({ where = {}, sort }: Extract<Place, { view: "data" }>): string {
@@ -119,13 +167,14 @@ export function placeOf(url: URL): Place {
         case "":
             return { view: "graph", graph };
         case "query": {
-            const text = new URLSearchParams(url.hash.slice(1).replaceAll("+", "%2B")).get("q") ?? undefined;
+            const options = new URLSearchParams(url.hash.slice(1).replaceAll("+", "%2B"));
             return {
                 view,
                 graph,
+                parameters: prefixed(options, PARAMETER),
                 ...given({
                     at,
-                    text,
+                    text: options.get("q") ?? undefined,
                     base: url.searchParams.get("base") || undefined,
                     show: show === "table" || show === "plan" ? show : undefined,
                 }),
@@ -138,11 +187,11 @@ export function placeOf(url: URL): Place {
             return { view, graph };
         case "data": {
             const options = new URLSearchParams(url.hash.slice(1));
-            const where = [...options].filter(([name]) => name.startsWith(FILTER));
             return {
                 view,
                 graph,
-                where: Object.fromEntries(where.map(([name, text]) => [name.slice(FILTER.length), text])),
+                where: prefixed(options, FILTER),
+                newest: url.searchParams.has("newest"),
                 ...given({ type, at, sort: options.get("sort") ?? undefined }),
             };
         }
@@ -155,7 +204,9 @@ export function placeOf(url: URL): Place {
                 ? { view: "review", graph, id: type }
                 : { view, graph, ...given({ show: show === "merged" || show === "closed" ? show : undefined }) };
         case "node":
-            return type && key ? { view, graph, type, key, ...given({ at }) } : { view: "unknown" };
+            return type && key
+                ? { view, graph, type, key: url.searchParams.get("key") ?? key, ...given({ at }) }
+                : { view: "unknown" };
         default:
             return { view: "unknown" };
     }
@@ -200,8 +251,8 @@ export function go(place: Place): void {
     document.getElementById("content")?.scrollTo(0, 0);
 }
 
-/** Changes the address for links and reloads; the view stays as it is. */
+/** Changes the address for links and reloads, without a new entry in the history. */
 export function rename(place: Place): void {
     history.replaceState(null, "", address(place));
-    current = undefined;
+    window.dispatchEvent(new Event(MOVED));
 }

@@ -1,11 +1,11 @@
 /** Requests to the server that served the page. They have its session, and update the state of the connection. */
-import { HedgerowError, NoAnswer, type RequestOptions, parseExactly, received } from "hedgerow-client/http";
+import { HedgerowError, NoAnswer, type RequestOptions, received } from "hedgerow-client/http";
 import * as http from "hedgerow-client/http";
 import { answered, lost, setSignedOut } from "./connection";
+import { parse } from "./json";
 import { sessionHeader } from "./secret";
 
-/** Integers beyond 2^53 become strings, as with `numbers=safe`, because JavaScript would round them. */
-export const parse = <T>(json: string): T => parseExactly(json, String);
+export { parse };
 
 function failed(path: string, error: unknown): never {
     if (error instanceof NoAnswer) {

@@ -8,5 +8,9 @@ export const secret = (): string => localStorage.getItem(KEY) ?? "";
 
 export const keepSecret = (next: string): void => localStorage.setItem(KEY, next);
 
+/** Calls the function when another window has signed in or out. */
+export const onSecret = (listener: () => void): void =>
+    window.addEventListener("storage", ({ key }) => key === KEY && listener());
+
 /** What every request to the API needs besides the cookie. */
 export const sessionHeader = (of = secret()): Record<string, string> => ({ "Hedgerow-Session": of });

@@ -1,8 +1,10 @@
-import type { Change, Json, Schema } from "hedgerow-client/api";
 /**
  * Values of query results. The server names the types that JSON does not have: `{"$date": "2026-01-31"}`. So a map of the
  * graph is never taken for a node.
  */
+import type { Change, Json, Schema } from "hedgerow-client/api";
+import { digitsOf, numeral } from "./json";
+import { stored } from "./storage";
 
 export interface NodeCell {
     type: string;
@@ -56,6 +58,10 @@ export function cell(value: Json | undefined): Cell {
     if (Array.isArray(value)) {
         return { kind: "list", items: value };
     }
+    const digits = digitsOf(value);
+    if (digits !== undefined) {
+        return { kind: "number", text: digits };
+    }
     const [name, ...others] = Object.keys(value);
     const content = name === undefined ? null : value[name]!;
     if (others.length > 0 || !name?.startsWith("$")) {
@@ -77,12 +83,12 @@ export function cell(value: Json | undefined): Cell {
         default:
             return {
                 kind: "other",
-                text: Array.isArray(content) ? name.slice(1) + JSON.stringify(content) : String(content),
+                text: Array.isArray(content) ? name.slice(1) + JSON.stringify(plain(content)) : String(content),
             };
     }
 }
 
-/** The value without the names of types, as other programs want it. */
+/** The value without the names of types, as other programs want it. Its numbers keep their digits. */
 export function plain(value: Json | undefined): Json {
     const found = cell(value);
     switch (found.kind) {
@@ -105,7 +111,13 @@ export function plain(value: Json | undefined): Json {
         case "map":
             return plainMembers(found.members);
         default:
-            return typeof value === "object" ? found.text : value!;
+            if (typeof value !== "object") {
+                return value!;
+            }
+            // a decimal is a string, as in the server's JSON, and JSON has no NaN
+            return found.kind === "number" && !("$decimal" in value!) && /^-?\d/.test(found.text)
+                ? numeral(found.text)
+                : found.text;
     }
 }
 
@@ -120,10 +132,7 @@ export function text(value: Json | undefined): string {
 }
 
 /** The key as the address of a node has it: a composite one is a JSON array. */
-export function keyText(key: Json): string {
-    const simple = plain(key);
-    return Array.isArray(simple) ? JSON.stringify(simple) : String(simple);
-}
+export const keyText = (key: Json): string => text(key);
 
 /** The property that the server takes the captions of a type from, if it is the same for all rows. */
 export const captionProperty = (schema: Schema, type: string): string | undefined =>
@@ -184,8 +193,7 @@ export interface Look {
 
 const lookKey = (graph: string, type: string): string => `hedgerow:look:${graph}:${type}`;
 
-export const lookOf = (graph: string, type: string): Look =>
-    JSON.parse(localStorage.getItem(lookKey(graph, type)) ?? "{}");
+export const lookOf = (graph: string, type: string): Look => stored(lookKey(graph, type)) ?? {};
 
 export const setLook = (graph: string, type: string, change: Look): void =>
     localStorage.setItem(lookKey(graph, type), JSON.stringify({ ...lookOf(graph, type), ...change }));

@@ -8,28 +8,37 @@ const TRIES_MAX = 400;
 /** Error codes that do not tell whether the write was made. */
 const UNCERTAIN = new Set(["not_ready", "shutting_down", "unavailable", "outcome_unknown", "overloaded"]);
 
-/** Sends a write, and repeats it with the same idempotency key until its outcome is known. */
+export class OutcomeUnknown extends Error {}
+
+/**
+ * Repeats a request that has an idempotency key until its outcome is known.
+ *
+ * @param onLost gets each failure that leaves the outcome open, and can throw to give up
+ * @throws OutcomeUnknown after ten minutes without an answer
+ */
+export function untilKnown<T>(attempt: () => Promise<T>, onLost?: (error: unknown) => void): Promise<T> {
+    return retry(attempt, (error, earlier) => {
+        const isUncertain =
+            error instanceof NoAnswer ||
+            // a session that ended after the first try continues when the user has signed in
+            (error instanceof HedgerowError && (UNCERTAIN.has(error.code) || (error.status === 401 && earlier > 0)));
+        if (!isUncertain) {
+            throw error;
+        }
+        if (earlier >= TRIES_MAX) {
+            throw new OutcomeUnknown(
+                "The server has not answered for ten minutes, so the outcome is not known. Load the page again later.",
+            );
+        }
+        onLost?.(error);
+        return AGAIN_MS;
+    });
+}
+
+/** Sends a write {@link untilKnown}. */
 export function write<T>(method: "POST" | "PUT" | "DELETE", path: string, body?: unknown): Promise<T> {
     const key = newKey();
-    return retry(
-        () => request<T>(method, path, { body, key }),
-        (error, earlier) => {
-            const isUncertain =
-                error instanceof NoAnswer ||
-                // a session that ended after the first try continues when the user has signed in
-                (error instanceof HedgerowError &&
-                    (UNCERTAIN.has(error.code) || (error.status === 401 && earlier > 0)));
-            if (!isUncertain) {
-                throw error;
-            }
-            if (earlier >= TRIES_MAX) {
-                throw new Error(
-                    "The server has not answered for ten minutes, so the outcome is not known. Load the page again later.",
-                );
-            }
-            return AGAIN_MS;
-        },
-    );
+    return untilKnown(() => request<T>(method, path, { body, key }));
 }
 
 /**

@@ -1,71 +1,50 @@
 /** One value of the grid: how it is shown, typed, and settled if others have changed it. */
-import { type KeyboardEvent, useRef, useState } from "react";
+import { useRef, useState } from "react";
 import type { Json, Property } from "hedgerow-client/api";
+import { ValueEditor } from "../base/editor";
+import { text } from "../base/values";
 import { Brief } from "../query/vector";
-import { choices, editable, isNumber, problem } from "./values";
 
 /** Where the focus goes after the user has typed a value. */
 export type Step = "down" | "right" | "left" | "stay";
 
 export function Editor({
     property,
-    value,
     first,
     onDone,
 }: {
     property: Property;
-    value: string;
-    /** The key that began the edit; undefined to change the value that is there. */
-    first: string | undefined;
-    /** Gets null if the value stays as it is. */
-    onDone: (typed: string | null, step: Step) => void;
+    first: string;
+    /** Gets null if the value stays as it is, and no step if the focus has left. Returns whether the editor closes. */
+    onDone: (typed: string | null, step?: Step) => boolean;
 }) {
-    const [typed, setTyped] = useState(first ?? value);
-    // an input would drop the line breaks
-    const isMultiline = /[\r\n]/.test(value);
-    const Field = isMultiline ? "textarea" : "input";
+    const [typed, setTyped] = useState(first);
     const isDone = useRef(false);
-    const wrong = problem(property, typed);
-    const done = (result: string | null, step: Step) => {
+    const done = (result: string | null, step?: Step) => {
         if (!isDone.current) {
+            // the step moves the focus, which would end the editor a second time
             isDone.current = true;
-            onDone(result, step);
+            isDone.current = onDone(result, step);
         }
     };
-    const press = (event: KeyboardEvent) => {
-        event.stopPropagation();
-        if (event.key === "Escape") {
-            done(null, "stay");
-        } else if ((event.key === "Enter" && !(isMultiline && event.shiftKey)) || event.key === "Tab") {
-            event.preventDefault();
-            done(typed, event.key === "Enter" ? "down" : event.shiftKey ? "left" : "right");
-        }
-    };
-    const options = {
-        "aria-label": property.name,
-        "aria-invalid": wrong !== undefined,
-        title: wrong ?? property.type,
-        autoFocus: true,
-        onKeyDown: press,
-        onBlur: () => done(typed, "stay"),
-    };
-    const few = choices(property.type);
-    return few ? (
-        <select value={typed} {...options} onChange={(event) => setTyped(event.target.value)}>
-            {["", ...few].map((each) => (
-                <option key={each} value={each}>
-                    {each || "no value"}
-                </option>
-            ))}
-        </select>
-    ) : (
-        <Field
-            value={typed}
-            spellCheck={false}
-            autoComplete="off"
-            inputMode={isNumber(property.type) ? "decimal" : "text"}
-            {...options}
-            onChange={(event) => setTyped(event.target.value)}
+    return (
+        <ValueEditor
+            label={property.name}
+            field={property}
+            typed={typed}
+            autoFocus
+            onChange={setTyped}
+            onBlur={() => done(typed)}
+            onKey={(event) => {
+                if (event.key === "Escape") {
+                    done(null, "stay");
+                } else if (event.key === "Enter") {
+                    done(typed, event.ctrlKey || event.metaKey ? "stay" : "down");
+                } else if (event.key === "Tab") {
+                    event.preventDefault();
+                    done(typed, event.shiftKey ? "left" : "right");
+                }
+            }}
         />
     );
 }
@@ -78,7 +57,7 @@ export function Choice({ mine, theirs, choose }: { mine: string; theirs: Json; c
                 <small>yours</small> {mine || "no value"}
             </button>
             <button type="button" title="Keep the value of others" onClick={() => choose(false)}>
-                <small>now</small> {editable(theirs) || "no value"}
+                <small>now</small> {text(theirs ?? "") || "no value"}
             </button>
         </span>
     );

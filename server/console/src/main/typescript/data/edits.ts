@@ -1,15 +1,13 @@
 /**
- * Changes of rows that are not committed yet. The browser stores each at once, for all windows, so that neither a
- * restart of the server nor the end of a session loses what was typed.
+ * Changes of rows that are not committed yet. The browser stores each at once, for all windows of the user, so that
+ * neither a restart of the server nor the end of a session loses what was typed.
  */
 import { useSyncExternalStore } from "react";
-import type { Branch, Json, Property, Schema } from "hedgerow-client/api";
-import { HedgerowError, NoAnswer, newKey } from "hedgerow-client/http";
-import { branchPath, get, graphPath } from "../base/data";
-import { request } from "../base/request";
-import { type Row, type RowType, columns, idOf, isEdge, propertiesOf, keyColumns, present } from "./rows";
-import { statement } from "./statement";
-import { written } from "./values";
+import type { Json, Property, Schema } from "hedgerow-client/api";
+import { newKey } from "hedgerow-client/http";
+import { problem } from "../base/input";
+import { onDraft, readDraft, writeDraft } from "../base/storage";
+import { type Row, type RowType, columns, idOf, keyColumns, typeNamed } from "./rows";
 
 export interface Edit {
     op: "insert" | "update" | "delete";
@@ -33,75 +31,58 @@ export interface Edit {
     isGone?: boolean;
     /** What the server says about a value; `""` for the row. */
     problems?: Record<string, string>;
+    /** The edit that a deletion has replaced. Undo brings it back. */
+    replaced?: Edit | undefined;
 }
 
-interface Edits {
+/** The request of a commit. It is stored before it is sent, so that it can be repeated until its outcome is known. */
+export interface Sent {
+    key: string;
+    path: string;
+    /** As JSON, which keeps the digits of its numbers. */
+    body: string;
+    /** When it was first sent, in milliseconds. */
+    at: number;
+    /** The branch that gets the commit. */
+    target: string;
+    message: string;
+}
+
+export interface Staged {
     edits: Edit[];
-    /** A commit whose answer did not arrive, with its edits. */
-    sent?: { key: string; body: Json; edits: Edit[] };
+    /** The rows of a commit that has begun. They cannot be changed until it has ended. */
+    commit?: { ids: string[]; sent?: Sent };
 }
 
 const EDITS_MAX = 1000;
-const ATTEMPTS = 5;
-const CHANGED = "hedgerow:edits";
-const NONE: Edits = { edits: [] };
+const NONE: Staged = { edits: [] };
 
-const keyOf = (graph: string, branch: string): string => `hedgerow:edits:${graph}:${branch}`;
-const parsedTexts = new Map<string, { text: string; value: Edits }>();
+const nameOf = (graph: string, branch: string): string => `edits:${graph}:${branch}`;
 
-function read(graph: string, branch: string): Edits {
-    const key = keyOf(graph, branch);
-    const text = localStorage.getItem(key);
-    if (text === null) {
-        return NONE;
-    }
-    const known = parsedTexts.get(key);
-    if (known?.text === text) {
-        return known.value;
-    }
-    const value = JSON.parse(text) as Edits;
-    parsedTexts.set(key, { text, value });
-    return value;
-}
+export const staged = (graph: string, branch: string): Staged => readDraft(nameOf(graph, branch)) ?? NONE;
 
-function write(graph: string, branch: string, edits: Edits): void {
-    if (edits.edits.length === 0) {
-        localStorage.removeItem(keyOf(graph, branch));
-    } else {
-        localStorage.setItem(keyOf(graph, branch), JSON.stringify(edits));
-    }
-    window.dispatchEvent(new Event(CHANGED));
-}
+export const stage = (graph: string, branch: string, next: Staged): void =>
+    writeDraft(nameOf(graph, branch), next.edits.length > 0 ? next : undefined);
 
-export const useEdits = (graph: string, branch: string): Edit[] =>
-    useSyncExternalStore(
-        (listener) => {
-            window.addEventListener(CHANGED, listener);
-            window.addEventListener("storage", listener);
-            return () => {
-                window.removeEventListener(CHANGED, listener);
-                window.removeEventListener("storage", listener);
-            };
-        },
-        () => read(graph, branch).edits,
-    );
+export const useStaged = (graph: string, branch: string): Staged =>
+    useSyncExternalStore(onDraft, () => staged(graph, branch));
 
 /** Replaces the edit of a row, or removes it. */
 export function setEdit(graph: string, branch: string, id: string, edit: Edit | null): void {
-    const { edits, ...sent } = read(graph, branch);
-    const index = edits.findIndex((each) => each.id === id);
-    if (edit && index < 0 && edits.length >= EDITS_MAX) {
+    const before = staged(graph, branch);
+    const index = before.edits.findIndex((each) => each.id === id);
+    if (before.commit?.ids.includes(id)) {
+        throw new Error("This row is being committed. Change it when the commit has ended.");
+    }
+    if (edit && index < 0 && before.edits.length >= EDITS_MAX) {
         throw new Error(`Commit these ${EDITS_MAX} changes first.`);
     }
-    const others = edits.filter((each) => each.id !== id);
-    const next = edit ? others.toSpliced(index < 0 ? others.length : index, 0, edit) : others;
-    write(graph, branch, { ...sent, edits: next });
+    const others = before.edits.filter((each) => each.id !== id);
+    const edits = edit ? others.toSpliced(index < 0 ? others.length : index, 0, edit) : others;
+    stage(graph, branch, { ...before, edits });
 }
 
-export const discard = (graph: string, branch: string): void => write(graph, branch, NONE);
-
-const same = (one: Json | undefined, other: Json | undefined): boolean =>
-    JSON.stringify(one ?? null) === JSON.stringify(other ?? null);
+export const discard = (graph: string, branch: string): void => stage(graph, branch, NONE);
 
 /** The edit with another value of a property; null if nothing is left of it. */
 export function withValue(edit: Edit, property: string, typed: string | null, current: Json | undefined): Edit | null {
@@ -116,7 +97,7 @@ export function withValue(edit: Edit, property: string, typed: string | null, cu
     return {
         ...edit,
         typed: { ...texts, [property]: typed },
-        before: { ...before, [property]: known ?? current ?? null },
+        before: { ...before, [property]: known === undefined ? (current ?? null) : known },
         problems,
         theirs,
     };
@@ -144,170 +125,29 @@ export const propertyIn = (row: Pick<Row, "types">, property: Property): Propert
     type: row.types?.[property.name] ?? property.type,
 });
 
-const typeOf = (schema: Schema, name: string): RowType | undefined =>
-    [...schema.nodes, ...schema.edges].find((each) => each.name === name);
+/** Whether others have changed the row in a way that the user must settle. */
+export const isContested = (edit: Edit): boolean => edit.isGone === true || Object.keys(edit.theirs ?? {}).length > 0;
 
-/** A value of a key without the name of its type. */
-const bare = (value: Json): Json =>
-    value !== null && typeof value === "object" && !Array.isArray(value) ? (Object.values(value)[0] ?? null) : value;
-
-/** The row of a mutation. */
-function operation(schema: Schema, edit: Edit): Record<string, Json> {
-    const type = typeOf(schema, edit.type)!;
-    const properties = columns(schema, type);
-    const texts = Object.entries(edit.typed).filter(([, typed]) => edit.op !== "insert" || typed !== "");
-    const values = Object.fromEntries([
-        ...Object.entries(edit.key).map(([name, value]) => [name, bare(value)]),
-        ...(edit.op === "delete"
-            ? []
-            : texts.map(([name, typed]) => [
-                  name,
-                  written(
-                      properties.find((each) => each.name === name)!,
-                      typed,
-                  ),
-              ])),
-    ]) as Record<string, Json>;
-    if (!isEdge(type)) {
-        return { op: edit.op, type: edit.type, data: values };
-    }
-    const { from = null, to = null, ...data } = values;
-    return { op: edit.op, edge: edit.type, from, to, data: propertiesOf(data) };
+/** Whether a typed text is no value of its property. */
+export function isWrong(schema: Schema, edit: Edit): boolean {
+    const type = typeNamed(schema, edit.type);
+    return (type ? columns(schema, type) : []).some(
+        (each) => Object.hasOwn(edit.typed, each.name) && problem(propertyIn(edit, each), edit.typed[each.name]!),
+    );
 }
 
-/** The edits with what others have written meanwhile. */
-async function compared(graph: string, commit: string, schema: Schema, edits: Edit[]): Promise<Edit[]> {
-    const rows = new Map<string, Row>();
-    for (const name of new Set(edits.map((each) => each.type))) {
-        const type = typeOf(schema, name);
-        const keys = edits.filter((each) => each.type === name && each.op !== "insert").map((each) => each.key);
-        if (type && keys.length > 0) {
-            (await present(graph, commit, schema, type, keys)).forEach((row, id) => rows.set(id, row));
-        }
+/** The edit without what the schema no longer has, and the names of that. */
+export function fitted(schema: Schema, edit: Edit): { edit: Edit | null; dropped: string[] } {
+    const type = typeNamed(schema, edit.type);
+    if (!type) {
+        return { edit: null, dropped: [edit.type] };
     }
-    return edits.map((edit) => {
-        const { theirs: _theirs, isGone: _isGone, problems: _problems, ...rest } = edit;
-        const row = rows.get(edit.id);
-        if (edit.op === "insert" || (!row && edit.op === "delete")) {
-            return rest;
-        }
-        if (!row) {
-            return { ...rest, isGone: true };
-        }
-        const moved = Object.keys(edit.before).filter((name) => !same(edit.before[name], row.values[name]));
-        return moved.length === 0
-            ? rest
-            : { ...rest, theirs: Object.fromEntries(moved.map((name) => [name, row.values[name] ?? null])) };
-    });
-}
-
-const isOpen = (edit: Edit): boolean => edit.isGone === true || edit.theirs !== undefined;
-
-/** Puts the problems of a refused mutation at their cells. */
-function marked(schema: Schema, edits: Edit[], refused: HedgerowError): Edit[] {
-    return edits.map((edit, index) => {
-        const own = refused.violations.filter((each) => each.place === `ops:${index + 1}`);
-        const type = typeOf(schema, edit.type)!;
-        const problems: Record<string, string> = {};
-        for (const { problem, fix, property = "" } of own) {
-            const place = columns(schema, type).some((each) => each.name === property) ? property : "";
-            problems[place] = fix ? `${problem} (${fix})` : problem;
-        }
-        return own.length > 0 ? { ...edit, problems } : edit;
-    });
-}
-
-/** The request that commits the edits, unless their rows change after `head`. */
-async function commitBody(graph: string, on: string, head: string, schema: Schema, edits: Edit[]) {
-    if (!schema.open) {
-        return { on, ops: edits.map((edit) => operation(schema, edit)), ifHead: head };
-    }
-    const typed = edits.map((edit): [RowType, Edit] => {
-        const type = typeOf(schema, edit.type);
-        if (!type) {
-            throw new Error(`The graph has no ${edit.type} any more. Discard the changes.`);
-        }
-        return [type, edit];
-    });
-    return { at: on, ...(await statement(graph, head, schema, typed)) };
-}
-
-const send = (graph: string, key: string, body: Json) =>
-    request("POST", `${graphPath(graph)}/${"cypher" in (body as object) ? "query?values=typed" : "mutate"}`, {
-        key,
-        body,
-    });
-
-export class Unsettled extends Error {}
-
-/**
- * Commits all edits of a branch at once.
- *
- * @param target the branch that gets the commit, if the other one is protected
- * @throws Unsettled if others have changed the same values; the edits have them then
- */
-export async function commit(
-    graph: string,
-    branch: string,
-    schema: Schema,
-    message: string,
-    target = branch,
-): Promise<void> {
-    const { sent } = read(graph, branch);
-    if (sent && (await repeated(graph, sent))) {
-        // what was typed after the first attempt is not in it
-        const known = new Set(sent.edits.map((each) => JSON.stringify(each)));
-        const later = read(graph, branch).edits.filter((each) => !known.has(JSON.stringify(each)));
-        write(graph, branch, { edits: later });
-        if (later.length === 0) {
-            return;
-        }
-    }
-    const readHead = async () => (await get<Branch>(branchPath(graph, target), new AbortController().signal)).commit;
-    for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
-        const head = await readHead();
-        const edits = await compared(graph, head, schema, read(graph, branch).edits);
-        const open = edits.filter(isOpen).length;
-        if (open > 0) {
-            write(graph, branch, { edits });
-            throw new Unsettled("Others have changed the same rows. Choose a value at each marked cell.");
-        }
-        const body = { ...(await commitBody(graph, target, head, schema, edits)), message } as Json;
-        const key = newKey();
-        write(graph, branch, { edits, sent: { key, body, edits } });
-        try {
-            await send(graph, key, body);
-            discard(graph, branch);
-            return;
-        } catch (error) {
-            if (error instanceof NoAnswer) {
-                throw error;
-            }
-            write(graph, branch, { edits: error instanceof HedgerowError ? marked(schema, edits, error) : edits });
-            // The guards of a statement share their code, but only one that lost a race has a new head.
-            const lostRace =
-                error instanceof HedgerowError &&
-                (error.code === "precondition_failed" ||
-                    (error.context.detail === "ProcedureCallFailed" && (await readHead()) !== head));
-            if (!lostRace) {
-                throw error;
-            }
-        }
-    }
-    throw new Error(`${target} gets new commits all the time. Try again.`);
-}
-
-/** Whether a commit without an answer is complete now. The server writes it once. */
-async function repeated(graph: string, { key, body }: { key: string; body: Json }): Promise<boolean> {
-    try {
-        await send(graph, key, body);
-        return true;
-    } catch (error) {
-        if (error instanceof HedgerowError && error.status < 500 && error.status !== 401) {
-            return false;
-        }
-        throw error;
-    }
+    const names = new Set(columns(schema, type).map((each) => each.name));
+    const gone = Object.keys(edit.typed).filter((name) => !names.has(name));
+    return {
+        edit: gone.reduce<Edit | null>((rest, name) => rest && withValue(rest, name, null, undefined), edit),
+        dropped: gone.map((name) => `${edit.type}.${name}`),
+    };
 }
 
 export const isEditable = (schema: Schema, type: RowType): boolean => keyColumns(schema, type).length > 0;

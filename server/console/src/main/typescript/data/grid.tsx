@@ -2,12 +2,12 @@
 import { type KeyboardEvent, useRef, useState } from "react";
 import { ArrowDown, ArrowUp, SquareArrowOutUpRight, Trash2, Undo2 } from "lucide-react";
 import type { EdgeType, Json, Property, Schema } from "hedgerow-client/api";
+import { editable, isNumber, isTypable, problem } from "../base/input";
 import { Link } from "../base/parts";
 import { type NodeCell, caption, keyText } from "../base/values";
 import { Choice, Editor, Shown, type Step } from "./cell";
 import { type Edit, propertyIn } from "./edits";
 import { RELATED, type Selection } from "./rows";
-import { editable, isNumber, isTypable, problem } from "./values";
 
 /** A row of the server, a new one, or a changed one of another page. */
 export interface ShownRow {
@@ -16,10 +16,13 @@ export interface ShownRow {
     related?: NodeCell[][] | undefined;
     types?: Record<string, string> | undefined;
     edit: Edit | undefined;
+    /** Whether its edit is being committed. */
+    isLocked: boolean;
 }
 
 export interface GridActions {
-    change: (row: ShownRow, property: Property, typed: string | null) => void;
+    /** Returns whether the value was staged. */
+    change: (row: ShownRow, property: Property, typed: string | null) => boolean;
     remove: (row: ShownRow) => void;
     undo: (row: ShownRow) => void;
     settle: (row: ShownRow, property: string, isMine: boolean) => void;
@@ -28,6 +31,13 @@ export interface GridActions {
 interface Place {
     row: number;
     column: number;
+}
+
+/** A cell by its row and property. Its position changes with the commits of others. */
+export interface Editing {
+    row: string;
+    property: string;
+    first: string;
 }
 
 const STEPS: Record<string, [number, number]> = {
@@ -76,6 +86,7 @@ function Head({
                 value={where[name] ?? ""}
                 onChange={(event) => select({ sort, where: { ...where, [name]: event.target.value } })}
             />
+            {wrong && <small role="status">Not applied. {wrong}</small>}
         </th>
     );
 }
@@ -107,6 +118,8 @@ export function Grid({
     problems,
     select,
     actions,
+    editing,
+    setEditing,
 }: {
     graph: string;
     type: string;
@@ -122,25 +135,31 @@ export function Grid({
     problems: Record<string, string>;
     select: (selection: Selection) => void;
     actions: GridActions;
+    editing: Editing | null;
+    setEditing: (editing: Editing | null) => void;
 }) {
     const body = useRef<HTMLTableSectionElement>(null);
     const [focus, setFocus] = useState<Place>({ row: 0, column: 0 });
-    const [editing, setEditing] = useState<(Place & { first: string | undefined }) | null>(null);
 
     const move = (from: Place, [down, right]: [number, number]) => {
         const row = Math.max(0, Math.min(rows.length - 1, from.row + down));
         const column = Math.max(0, Math.min(properties.length - 1, from.column + right));
-        setFocus({ row, column });
-        // after the cell is no editor any more
-        setTimeout(() => body.current?.querySelector<HTMLElement>(`[data-cell="${row} ${column}"]`)?.focus());
+        body.current?.querySelector<HTMLElement>(`[data-cell="${row} ${column}"]`)?.focus();
     };
     const isEnd = ({ name }: Property) => !isNode && (name === "from" || name === "to");
     const mayEdit = (row: ShownRow, property: Property) =>
         !readOnly &&
+        !row.isLocked &&
         row.edit?.op !== "delete" &&
         row.edit?.theirs?.[property.name] === undefined &&
         (!schema.open || isTypable(propertyIn(row, property).type)) &&
         (row.edit?.op === "insert" || !(keys.includes(property.name) || isEnd(property)));
+    const open = (row: ShownRow, property: Property, first?: string) =>
+        setEditing({
+            row: row.id,
+            property: property.name,
+            first: first ?? row.edit?.typed[property.name] ?? editable(property.type, row.values[property.name]),
+        });
     const press = (event: KeyboardEvent, place: Place) => {
         const step = STEPS[event.key];
         const row = rows[place.row]!;
@@ -156,7 +175,7 @@ export function Grid({
             if (isText || event.key === "Enter" || event.key === "F2") {
                 event.preventDefault();
                 event.stopPropagation();
-                setEditing({ ...place, first: isText ? event.key : undefined });
+                open(row, propertyIn(row, properties[place.column]!), isText ? event.key : undefined);
             }
         }
     };
@@ -168,7 +187,7 @@ export function Grid({
         const theirs = edit?.theirs?.[name];
         const ofRow = place.column === 0 ? rowProblem(edit) : undefined;
         const wrong = ofRow ?? edit?.problems?.[name] ?? (typed === undefined ? undefined : problem(property, typed));
-        const isEdited = editing?.row === place.row && editing.column === place.column;
+        const isEdited = editing?.row === row.id && editing.property === name;
         const states = [
             isNumber(property.type) && "number",
             typed !== undefined && edit?.op === "update" && "changed",
@@ -186,22 +205,22 @@ export function Grid({
                 className={states.filter(Boolean).join(" ")}
                 onFocus={() => setFocus(place)}
                 onKeyDown={(event) => event.target === event.currentTarget && press(event, place)}
-                onDoubleClick={() => mayEdit(row, property) && setEditing({ ...place, first: undefined })}
+                onDoubleClick={() => !isEdited && mayEdit(row, property) && open(row, property)}
             >
                 {isEdited ? (
                     <Editor
                         property={property}
-                        value={typed ?? editable(row.values[name])}
                         first={editing.first}
                         onDone={(result, step) => {
-                            setEditing(null);
-                            if (result !== null) {
-                                const isOld = edit?.op !== "insert" && result === editable(row.values[name]);
-                                actions.change(row, property, isOld ? null : result);
+                            const isOld = edit?.op !== "insert" && result === editable(property.type, row.values[name]);
+                            if (result !== null && !actions.change(row, property, isOld ? null : result)) {
+                                return false;
                             }
-                            if (step !== "stay" || result === null) {
+                            setEditing(null);
+                            if (step) {
                                 move(place, AFTER[step]);
                             }
+                            return true;
                         }}
                     />
                 ) : theirs !== undefined ? (
@@ -245,7 +264,7 @@ export function Grid({
                 </thead>
                 <tbody ref={body}>
                     {rows.map((row, index) => (
-                        <tr key={row.id} className={stateOf(row.edit)}>
+                        <tr key={row.id} className={stateOf(row.edit)} aria-busy={row.isLocked}>
                             <td className="tools">
                                 {isNode && row.edit?.op !== "insert" && keys.length > 0 && (
                                     <Link
@@ -253,6 +272,7 @@ export function Grid({
                                             view: "node",
                                             graph,
                                             type,
+                                            at,
                                             key: keyText(
                                                 keys.length === 1
                                                     ? (row.values[keys[0]!] ?? null)
@@ -288,6 +308,7 @@ export function Grid({
                                         type="button"
                                         className="icon"
                                         aria-label={`Undo the changes of row ${index + 1}`}
+                                        disabled={row.isLocked}
                                         title={row.edit.problems?.[""] ?? "Undo the changes of this row"}
                                         onClick={() => actions.undo(row)}
                                     >

@@ -1,14 +1,18 @@
 /** The rows of a type. The server filters, sorts and pages them. */
 import { useQuery } from "@tanstack/react-query";
 import type { EdgeType, Json, NodeType, Property, Schema } from "hedgerow-client/api";
+import { openType } from "../base/input";
 import { type EdgeCell, type NodeCell, captionProperty, cell } from "../base/values";
 import { edgePattern, name } from "../query/names";
 import { ask } from "../query/run";
-import { type Condition, condition, isNumber, numeric, openType } from "./values";
+import { type Condition, condition } from "./filters";
 
 export const PAGE = 100;
 
 export type RowType = NodeType | EdgeType;
+
+export const typeNamed = (schema: Schema, name: string): RowType | undefined =>
+    [...schema.nodes, ...schema.edges].find((each) => each.name === name);
 
 export const isEdge = (type: RowType): type is EdgeType => "from" in type;
 
@@ -170,7 +174,7 @@ export function filters(schema: Schema, type: RowType, where: Record<string, str
                 problems[property.name] = found;
                 return;
             }
-            parts.push(found.cypher.replace(`n.${name(property.name)}`, place(schema, type, property.name)));
+            parts.push(found.cypher.replace(`n.${name(property.name)}`, () => place(schema, type, property.name)));
             if (found.value !== undefined) {
                 parameters[`f${index}`] = found.value;
             }
@@ -231,6 +235,12 @@ export function useRows(
     });
 }
 
+/** Binds `n` to the rows whose keys are in `$keys`. */
+function byKeys(schema: Schema, type: RowType): string {
+    const conditions = keyColumns(schema, type).map((each, index) => `${place(schema, type, each)} = k[${index}]`);
+    return `UNWIND $keys AS k MATCH ${pattern(type)} WHERE ${conditions.join(" AND ")}`;
+}
+
 /** The present values of the rows with these keys, by their identity. */
 export async function present(
     graph: string,
@@ -239,24 +249,36 @@ export async function present(
     type: RowType,
     keys: Record<string, Json>[],
 ): Promise<Map<string, Row>> {
-    const conditions = keyColumns(schema, type).map((each, index) => `${place(schema, type, each)} = k[${index}]`);
-    const types = columns(schema, type);
-    // a large integer arrives as a text
-    const asParameter = (key: Record<string, Json>): Json =>
-        Object.entries(key).map(([column, value]) =>
-            typeof value === "string" && isNumber(types.find((each) => each.name === column)?.type ?? "")
-                ? numeric(value)
-                : value,
-        );
-    const rows = await ask(
-        graph,
-        `UNWIND $keys AS k MATCH ${pattern(type)} WHERE ${conditions.join(" AND ")} RETURN ${returned(schema, type)}`,
-        { at: commit, parameters: { keys: keys.map(asParameter) }, maxRows: keys.length + 1 },
-    );
+    const rows = await ask(graph, `${byKeys(schema, type)} RETURN ${returned(schema, type)}`, {
+        at: commit,
+        parameters: { keys: keys.map(Object.values) },
+        maxRows: keys.length + 1,
+    });
     return new Map(
         rows.map(([value]) => {
             const row = rowOf(schema, type, value!);
             return [idOf(type.name, row.key), row];
         }),
     );
+}
+
+/** The number of relationships that have one of these nodes as an end. */
+export async function attached(
+    graph: string,
+    commit: string,
+    schema: Schema,
+    nodes: [NodeType, Record<string, Json>[]][],
+): Promise<number> {
+    const parts = nodes.map(
+        ([type], index) => `WITH $keys[${index}] AS keys ${byKeys(schema, type).replace("$keys", "keys")} RETURN n`,
+    );
+    const rows = await ask(
+        graph,
+        `CALL () { ${parts.join(" UNION ALL ")} } MATCH (n)-[r]-() RETURN count(DISTINCT r)`,
+        {
+            at: commit,
+            parameters: { keys: nodes.map(([, keys]) => keys.map(Object.values)) },
+        },
+    );
+    return Number(rows[0]![0]);
 }

@@ -1,16 +1,16 @@
 /**
  * The edits of an open graph as one Cypher statement, and so one commit. A mutation cannot make them: it replaces all
- * properties of a row, and JSON in a browser cannot tell 1.0 from 1.
+ * properties of a row.
  *
  * A query has no `ifHead`. Instead the statement fails if a value that it overwrites differs from the one at the commit
  * that the edits were compared with.
  */
 import type { EdgeType, Json, Schema } from "hedgerow-client/api";
+import { openValue } from "../base/input";
 import { name } from "../query/names";
 import { ask } from "../query/run";
 import type { Edit } from "./edits";
 import { ID, type RowType, endCaption, isEdge, propertiesOf } from "./rows";
-import { openValue } from "./values";
 
 /** Values as strings, which survive JSON unchanged. A prefix stands for a list, since an embedding is large. */
 const FINGERPRINT = "[k IN c.names | [v IN coalesce([] + e[k], [])[..100] | coalesce(toStringOrNull(v), '')]]";

@@ -1,34 +1,23 @@
 /** The rows of a type: filtered, sorted and paged by the server, changed in place, and committed together. */
 import { useEffect, useRef, useState } from "react";
 import { useMutation } from "@tanstack/react-query";
-import { ChevronLeft, ChevronRight, GitCommitHorizontal, GitPullRequestArrow, Plus, Table2 } from "lucide-react";
-import type { Branch, Schema } from "hedgerow-client/api";
-import { client, graphPath, useBranch, useCaller, useGraph, useSchema } from "../base/data";
+import { ChevronLeft, ChevronRight, Plus, Table2 } from "lucide-react";
+import type { Release, Schema } from "hedgerow-client/api";
+import { graphPath, useCaller, useRelease, useSchema } from "../base/data";
 import { count, plural } from "../base/format";
-import { Button, Failure, Link, Loaded, Placeholder, TypeName } from "../base/parts";
+import { Button, Failure, Link, Loaded, TypeName } from "../base/parts";
 import { PickerButton } from "../base/picker";
-import { type Place, go, rename } from "../base/place";
+import { type Place, go, isMoment, rename } from "../base/place";
 import { send } from "../base/request";
 import { hue } from "../base/values";
 import { Bar } from "../frame";
 import { AtPicker } from "../query/at";
 import { save } from "../query/export";
 import { Timeline } from "../query/timeline";
-import { isReviewed, propose } from "../reviews/propose";
 import { impliedLabels, useLabelSets } from "../views/observed";
-import {
-    type Edit,
-    commit,
-    discard,
-    editOf,
-    isEditable,
-    newRow,
-    propertyIn,
-    setEdit,
-    useEdits,
-    withValue,
-} from "./edits";
-import { Grid, type GridActions, type ShownRow } from "./grid";
+import { Changes } from "./changes";
+import { type Edit, editOf, isEditable, newRow, setEdit, useStaged, withValue } from "./edits";
+import { type Editing, Grid, type GridActions, type ShownRow } from "./grid";
 import {
     PAGE,
     type Row,
@@ -42,97 +31,17 @@ import {
     outgoing,
     useRows,
 } from "./rows";
-import { problem } from "./values";
 
 type DataPlace = Extract<Place, { view: "data" }>;
 
-const isMoment = (at: string): boolean => /^co_|^\d{4}-|~/.test(at);
-
-/** The number of the edits that are wrong or that others have changed. */
-const openEdits = (schema: Schema, edits: Edit[]): number =>
-    edits.filter((edit) => {
-        const type = [...schema.nodes, ...schema.edges].find((each) => each.name === edit.type);
-        const properties = type ? columns(schema, type) : [];
-        const isWrong = properties.some(
-            (each) =>
-                edit.typed[each.name] !== undefined &&
-                problem(propertyIn(edit, each), edit.typed[each.name]!) !== undefined,
-        );
-        return isWrong || edit.isGone || Object.keys(edit.theirs ?? {}).length > 0;
-    }).length;
-
-/** All edits of the branch, and the commit or review that they become. */
-function Changes({ graph, branch, schema, edits }: { graph: string; branch: Branch; schema: Schema; edits: Edit[] }) {
-    const [message, setMessage] = useState("");
-    const [busy, setBusy] = useState(false);
-    const [leaving, setLeaving] = useState(false);
-    const [error, setError] = useState<Error | null>(null);
-    const current = useBranch(graph, branch.name);
-    const needsReview = isReviewed(branch);
-    const open = openEdits(schema, edits);
-    const types = [...new Set(edits.map((each) => each.type))];
-    const text = message.trim() || `Change ${types.join(", ")}`;
-
-    const finish = async () => {
-        setBusy(true);
-        setError(null);
-        try {
-            // the branch can be protected since the page was read
-            const now = (await current.refetch()).data ?? branch;
-            await (isReviewed(now)
-                ? propose(graph, branch.name, "edit", text, (on) => commit(graph, branch.name, schema, text, on))
-                : commit(graph, branch.name, schema, text));
-        } catch (failure) {
-            setError(failure as Error);
-        }
-        await client.invalidateQueries();
-        setBusy(false);
-    };
-    const form = useRef<HTMLFormElement>(null);
-    useEffect(() => {
-        const press = (event: KeyboardEvent) => {
-            if (event.key === "Enter" && (event.ctrlKey || event.metaKey)) {
-                form.current!.querySelector<HTMLButtonElement>("[type=submit]")!.click();
-            }
-        };
-        window.addEventListener("keydown", press);
-        return () => window.removeEventListener("keydown", press);
-    }, []);
-    return (
-        <form
-            ref={form}
-            className="edits"
-            aria-label="Changes"
-            onSubmit={(event) => {
-                event.preventDefault();
-                void finish();
-            }}
-        >
-            {error && <Failure error={error} />}
-            <b>{plural(edits.length, "changed row")}</b>
-            {types.length > 1 && <span className="muted">of {types.join(", ")}</span>}
-            <input
-                aria-label="Message of the commit"
-                placeholder={`Why? For example: ${text}`}
-                maxLength={1000}
-                value={message}
-                onChange={(event) => setMessage(event.target.value)}
-            />
-            <Button primary type="submit" disabled={busy || open > 0}>
-                {needsReview ? <GitPullRequestArrow /> : <GitCommitHorizontal />}
-                {needsReview ? "Open a review" : `Commit to ${branch.name}`}
-            </Button>
-            <Button
-                disabled={busy}
-                onBlur={() => setLeaving(false)}
-                onClick={() => (leaving ? discard(graph, branch.name) : setLeaving(true))}
-            >
-                {leaving ? `Discard ${plural(edits.length, "row")}?` : "Discard"}
-            </Button>
-            {open > 0 && <span className="changed">{plural(open, "row")} to correct first</span>}
-            {needsReview && <span className="muted">{branch.name} is protected.</span>}
-        </form>
-    );
+/** The version that the page shows. */
+interface View {
+    branch: string;
+    commit: string;
+    /** What links name to show the same version. */
+    at: string;
+    /** Whether it is the newest commit of the branch, which alone can be changed. */
+    isHead: boolean;
 }
 
 /** What the grid does with the edits of a branch. */
@@ -142,29 +51,37 @@ function actionsFor(
     type: string,
     keys: string[],
     onError: (error: Error | null) => void,
-): GridActions {
+): GridActions & { add: (row: Edit) => void } {
     const asRow = ({ values, types }: ShownRow): Row => ({
         key: Object.fromEntries(keys.map((each) => [each, values[each] ?? null])),
         values,
         types,
     });
-    const set = (row: ShownRow, edit: Edit | null) => {
+    const set = (row: { id: string }, edit: Edit | null) => {
         try {
             setEdit(graph, branch, row.id, edit);
             onError(null);
+            return true;
         } catch (error) {
-            // there are too many, or the browser has no space for them
+            // the row is being committed, there are too many, or the browser has no space for them
             onError(error as Error);
+            return false;
         }
     };
     return {
+        add: (row) => set(row, row),
         change: (row, property, typed) => {
             const edit = row.edit ?? editOf(type, asRow(row), "update");
             const types = edit.types && { ...edit.types, [property.name]: property.type };
-            set(row, withValue({ ...edit, types }, property.name, typed, row.values[property.name]));
+            return set(row, withValue({ ...edit, types }, property.name, typed, row.values[property.name]));
         },
-        remove: (row) => set(row, row.edit?.op === "insert" ? null : editOf(type, asRow(row), "delete")),
-        undo: (row) => set(row, null),
+        remove: (row) => {
+            if (row.edit?.op !== "delete") {
+                const deletion = { ...editOf(type, asRow(row), "delete"), replaced: row.edit };
+                set(row, row.edit?.op === "insert" ? null : deletion);
+            }
+        },
+        undo: (row) => set(row, row.edit?.replaced ?? null),
         settle: (row, property, isMine) => {
             const edit = row.edit!;
             const { [property]: value, ...theirs } = edit.theirs!;
@@ -201,17 +118,24 @@ function Pager({ page, total, turn }: { page: number; total: number | undefined;
     );
 }
 
-function Rows({ place, schema, type, branch }: { place: DataPlace; schema: Schema; type: RowType; branch: Branch }) {
-    const { graph, at = "main" } = place;
+function Rows({ place, schema, type, view }: { place: DataPlace; schema: Schema; type: RowType; view: View }) {
+    const { graph } = place;
+    const { branch } = view;
     const [selection, setSelection] = useState<Selection>({ where: place.where ?? {}, sort: place.sort });
     const [page, setPage] = useState(0);
     // a link to the same type with other filters
     useEffect(() => setSelection({ where: place.where ?? {}, sort: place.sort }), [place]);
     const [refused, setRefused] = useState<Error | null>(null);
     const isReader = useCaller().data?.right === "read";
-    const readOnly = isMoment(at) || isReader || !isEditable(schema, type);
-    const edits = useEdits(graph, branch.name);
-    const found = useRows(graph, isMoment(at) ? at : branch.commit, schema, type, selection, page);
+    const readOnly = !view.isHead || isReader || !isEditable(schema, type);
+    const staged = useStaged(graph, branch);
+    const found = useRows(graph, view.commit, schema, type, selection, page);
+    const [editing, setEditing] = useState<Editing | null>(null);
+    // The rows stand still under an open editor, so its edit is compared with the value that the user saw.
+    const [rows, setRows] = useState(found.data?.rows);
+    if (!editing && rows !== found.data?.rows) {
+        setRows(found.data?.rows);
+    }
     const keys = keyColumns(schema, type);
     const { problems } = filters(schema, type, selection.where);
     const select = (next: Selection) => {
@@ -222,46 +146,59 @@ function Rows({ place, schema, type, branch }: { place: DataPlace; schema: Schem
     };
     // a new Airport is an Entity too, if all others are
     const labels = impliedLabels(useLabelSets(schema).data ?? [], type.name);
+    const actions = actionsFor(graph, branch, type.name, keys, setRefused);
     const add = () => {
         const row: Edit = { ...newRow(type.name), ...(schema.open ? { types: {}, labels } : {}) };
-        setEdit(graph, branch.name, row.id, row);
+        actions.add(row);
         // after the row is in the page
         setTimeout(() => [...document.querySelectorAll<HTMLElement>("tr.added [data-cell$=' 0']")].at(-1)?.focus());
     };
-    const own = readOnly ? [] : edits.filter((each) => each.type === type.name);
+    const own = readOnly ? [] : staged.edits.filter((each) => each.type === type.name);
     const byId = new Map(own.map((each) => [each.id, each]));
-    const shown = (found.data?.rows ?? []).map((row, index): ShownRow => {
+    const locked = new Set(staged.commit?.ids);
+    const shown = (rows ?? []).map((row, index): ShownRow => {
         const id = keys.length > 0 ? idOf(type.name, row.key) : String(index);
-        return { id, values: row.values, related: row.related, types: row.types, edit: byId.get(id) };
+        return { ...row, id, edit: byId.get(id), isLocked: locked.has(id) };
     });
     const onPage = new Set(shown.map((each) => each.id));
     const others = own
         .filter((each) => !onPage.has(each.id))
-        .map((edit): ShownRow => ({ id: edit.id, values: edit.seen, types: edit.types, edit }));
+        .map((edit): ShownRow => ({
+            id: edit.id,
+            values: edit.seen,
+            types: edit.types,
+            edit,
+            isLocked: locked.has(edit.id),
+        }));
+    if (editing && ![...others, ...shown].some((each) => each.id === editing.row)) {
+        // another window has committed or discarded the new row
+        setEditing(null);
+    }
     return (
         <>
-            {found.error && <Failure error={found.error} retry={() => void found.refetch()} />}
             {refused && <Failure error={refused} />}
-            {found.data ? (
-                <Grid
-                    graph={graph}
-                    type={type.name}
-                    isNode={!isEdge(type)}
-                    schema={schema}
-                    at={at}
-                    relationships={outgoing(schema, type)}
-                    properties={columns(schema, type)}
-                    keys={keys}
-                    rows={[...others, ...shown]}
-                    readOnly={readOnly}
-                    selection={selection}
-                    problems={problems}
-                    select={select}
-                    actions={actionsFor(graph, branch.name, type.name, keys, setRefused)}
-                />
-            ) : (
-                <Placeholder lines={8} />
-            )}
+            <Loaded of={found} lines={8}>
+                {() => (
+                    <Grid
+                        graph={graph}
+                        type={type.name}
+                        isNode={!isEdge(type)}
+                        schema={schema}
+                        at={view.at}
+                        relationships={outgoing(schema, type)}
+                        properties={columns(schema, type)}
+                        keys={keys}
+                        rows={[...others, ...shown]}
+                        readOnly={readOnly}
+                        selection={selection}
+                        problems={problems}
+                        select={select}
+                        actions={actions}
+                        editing={editing}
+                        setEditing={setEditing}
+                    />
+                )}
+            </Loaded>
             <footer>
                 {!readOnly && (
                     <Button small onClick={add}>
@@ -269,15 +206,12 @@ function Rows({ place, schema, type, branch }: { place: DataPlace; schema: Schem
                     </Button>
                 )}
                 {!readOnly && !isEdge(type) && labels.length > 1 && <code className="muted">:{labels.join(":")}</code>}
-                {isMoment(at) && <span className="muted">An earlier state cannot be changed.</span>}
-                {!isMoment(at) && !isReader && readOnly && (
+                {!view.isHead && <span className="muted">An earlier state cannot be changed.</span>}
+                {view.isHead && !isReader && readOnly && (
                     <span className="muted">These rows have no key of their own. A query can change them.</span>
                 )}
                 <Pager page={page} total={found.data?.total} turn={setPage} />
             </footer>
-            {!isMoment(at) && edits.length > 0 && (
-                <Changes graph={graph} branch={branch} schema={schema} edits={edits} />
-            )}
         </>
     );
 }
@@ -290,20 +224,57 @@ async function download(graph: string, at: string, format: string): Promise<void
     save(await response.blob(), `${graph.replaceAll("/", "-")}-${format}.zip`);
 }
 
+/** Says that readers see an older commit than the newest, and leads to the other one. */
+function ReleaseNote({ place, release: { branch, freshness } }: { place: DataPlace; release: Release }) {
+    const later = plural(freshness.commits, "later commit");
+    const hidden = useStaged(place.graph, branch).edits.length;
+    return (
+        <p className="view-note" role="status">
+            {place.newest
+                ? `This is the newest commit of ${branch}. Readers see its release, without ${later}. `
+                : `This is the release of ${branch}, as readers see it, without ${later}. `}
+            {!place.newest && hidden > 0 && `Your edits of ${plural(hidden, "row")} are kept for the newest commit. `}
+            <Link to={{ ...place, newest: !place.newest }}>
+                {place.newest ? "Show the release" : "Show the newest commit"}
+            </Link>
+        </p>
+    );
+}
+
+function viewOf({ at = "main", newest }: DataPlace, { branch, freshness: { head, visible } }: Release): View {
+    if (isMoment(at)) {
+        return { branch, commit: at, at, isHead: false };
+    }
+    const commit = newest ? head : visible;
+    return { branch, commit, at: commit === visible ? at : commit, isHead: commit === head };
+}
+
 export default function DataView({ place }: { place: DataPlace }) {
     const { graph, at = "main" } = place;
-    const schema = useSchema(graph, at);
     // an earlier commit stays one of the branch that led to it
     const last = useRef("main");
     const on = isMoment(at) ? last.current : at;
     last.current = on;
-    const branch = useBranch(graph, on).data;
-    const head = useGraph(graph).data?.commit;
-    // rows follow the commits of others
-    useEffect(() => void client.invalidateQueries({ queryKey: ["branches", graph] }), [graph, head]);
+    const release = useRelease(graph, on);
+    const view = release.data && viewOf(place, release.data);
+    const schema = useSchema(graph, view?.isHead === false ? view.commit : at);
     const types: RowType[] = schema.data ? [...schema.data.nodes, ...schema.data.edges] : [];
-    const type = types.find((each) => each.name === place.type) ?? types[0];
-    const archive = useMutation({ mutationFn: (format: string) => download(graph, at, format) });
+    const type = place.type === undefined ? types[0] : types.find((each) => each.name === place.type);
+    const archive = useMutation({ mutationFn: (format: string) => download(graph, view?.commit ?? at, format) });
+    const content = (data: Schema, shown: View) => (
+        <>
+            {type ? (
+                <Rows key={`${type.name} ${at}`} place={place} schema={data} type={type} view={shown} />
+            ) : place.type === undefined ? (
+                <p className="empty">
+                    The graph has no type yet. <Link to={{ view: "import", graph }}>Import files</Link>
+                </p>
+            ) : (
+                <p className="empty">This version of the graph has no {place.type}.</p>
+            )}
+            {shown.isHead && <Changes key={on} graph={graph} branch={on} head={shown.commit} schema={data} />}
+        </>
+    );
     return (
         <div className="data">
             <Bar>
@@ -311,11 +282,12 @@ export default function DataView({ place }: { place: DataPlace }) {
                     graph={graph}
                     branch={on}
                     moment={isMoment(at) ? at : undefined}
+                    ignoresRelease={place.newest}
                     onChange={(name, moment) =>
                         go({ view: "data", graph, at: moment ?? name, ...(type ? { type: type.name } : {}) })
                     }
                 />
-                {type && (
+                {types.length > 0 && (
                     <PickerButton
                         label="Type"
                         placeholder="Find a type"
@@ -325,11 +297,15 @@ export default function DataView({ place }: { place: DataPlace }) {
                             text: each.name,
                             hint: count(schema.data?.counts?.[each.name] ?? 0),
                             chosen: each === type,
-                            run: () => go({ view: "data", graph, at, type: each.name }),
+                            run: () => go({ view: "data", graph, at, newest: place.newest, type: each.name }),
                         }))}
                     >
-                        {isEdge(type) ? <Table2 /> : <TypeName hue={hue(schema.data, type.name)}>{""}</TypeName>}
-                        {type.name}
+                        {!type || isEdge(type) ? (
+                            <Table2 />
+                        ) : (
+                            <TypeName hue={hue(schema.data, type.name)}>{""}</TypeName>
+                        )}
+                        {type?.name ?? "Type"}
                     </PickerButton>
                 )}
                 <PickerButton
@@ -351,17 +327,10 @@ export default function DataView({ place }: { place: DataPlace }) {
                 Data of {graph}
                 {type && `: ${type.name}`}
             </h1>
-            <Loaded of={schema}>
-                {(data) =>
-                    type && branch ? (
-                        <Rows key={`${type.name} ${at}`} place={place} schema={data} type={type} branch={branch} />
-                    ) : (
-                        <p className="empty">
-                            The graph has no type yet. <Link to={{ view: "import", graph }}>Import files</Link>
-                        </p>
-                    )
-                }
-            </Loaded>
+            {!isMoment(at) && release.data?.freshness.state === "behind" && (
+                <ReleaseNote place={place} release={release.data} />
+            )}
+            <Loaded of={release}>{() => <Loaded of={schema}>{(data) => content(data, view!)}</Loaded>}</Loaded>
             <Timeline
                 graph={graph}
                 branch={on}

@@ -363,9 +363,9 @@ export class Scene {
         this.isMoved = true;
     }
 
-    /** The visible part at twice its size. */
-    image(): Promise<Blob> {
-        return this.cy.png({ output: "blob-promise", bg: colour("ground"), scale: 2 });
+    /** The visible part. */
+    image(scale: number): Promise<Blob> {
+        return this.cy.png({ output: "blob-promise", bg: colour("ground"), scale });
     }
 
     recolour(): void {

@@ -8,6 +8,7 @@ import { onTheme } from "../base/theme";
 import { save } from "../query/export";
 import { type Item, Tool, pair, signs, sizeOf } from "./items";
 import type { Layout } from "./layout";
+import { withLegend } from "./image";
 import { Scene } from "./scene";
 
 const NODES_MAX = 2000;
@@ -17,6 +18,7 @@ const PARALLEL_MAX = 20;
 /** Nodes and relationships together. The time for minimizing crossings grows much faster than their number. */
 const HIERARCHY_MAX = 1000;
 /** The key under which the browser remembers that the user has turned placing by coordinates off. */
+const IMAGE_SCALE = 2;
 const NO_MAP = "hedgerow:no-map";
 
 interface Options {
@@ -60,6 +62,7 @@ function Finder({ items, choose }: { items: Item[]; choose: (id: string) => void
 export default function View(options: Options) {
     const { items, selected, onSelect, legend, tools, notes } = options;
     const container = useRef<HTMLDivElement>(null);
+    const legendBox = useRef<HTMLDivElement>(null);
     const scene = useRef<Scene>(null!);
     const latest = useRef(options);
     latest.current = options;
@@ -122,12 +125,17 @@ export default function View(options: Options) {
         setHidden(new Set(hidden).add(node!));
         onSelect(null);
     };
-    const download = async () => save(await scene.current.image(), "graph.png");
+    const download = async () => {
+        const image = await scene.current.image(IMAGE_SCALE);
+        save(await withLegend(image, IMAGE_SCALE, legendBox.current!), "graph.png");
+    };
     return (
         <div className="drawing">
             {legend && (
                 <div className="drawing-bar">
-                    <div className="legend">{legend}</div>
+                    <div ref={legendBox} className="legend">
+                        {legend}
+                    </div>
                     {finder}
                     {selected !== undefined && (
                         <>

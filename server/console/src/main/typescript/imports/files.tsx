@@ -5,19 +5,17 @@ import { useCaller } from "../base/data";
 import { Button } from "../base/parts";
 import { go } from "../base/place";
 
-let chosen: File[] = [];
+/** The files of an import stay until it has ended, also while other views are open. By graph; undefined for a new one. */
+const chosen = new Map<string | undefined, File[]>();
 
-/** The files that the view imports. They stay until the import has ended, also while other views are open. */
-export const chosenFiles = (): File[] => chosen;
+export const chosenFiles = (graph: string | undefined): File[] => chosen.get(graph) ?? [];
 
-export function forgetFiles(): void {
-    chosen = [];
-}
+export const forgetFiles = (graph: string | undefined): void => void chosen.delete(graph);
 
 /** Opens the import of the files: as a new graph, or into one that exists. */
 export function importFiles(files: Iterable<File>, graph?: string): void {
-    chosen = [...files];
-    if (chosen.length > 0) {
+    chosen.set(graph, [...files]);
+    if (chosenFiles(graph).length > 0) {
         go(graph === undefined ? { view: "import" } : { view: "import", graph });
     }
 }

@@ -2,11 +2,12 @@
  * An import of files. The server keeps what it has received for a while; this page keeps the files, and sends them again
  * to a server that does not have them.
  */
-import type { FileChoice, ImportChoices, ImportProposal, LoadImport, LoadedImport } from "hedgerow-client/api";
+import type { FileChoice, ImportChoices, ImportProposal, LoadImport, LoadedImport, Problem } from "hedgerow-client/api";
 import { HedgerowError, NoAnswer, newKey } from "hedgerow-client/http";
 import { lineGroups } from "hedgerow-client/lines";
 import { count } from "../base/format";
 import { answered, lost, setSignedOut } from "../base/connection";
+import { parse } from "../base/json";
 import { request, send } from "../base/request";
 import { sessionHeader } from "../base/secret";
 
@@ -66,7 +67,7 @@ async function result<T>(
             if (!line.startsWith("data: ")) {
                 continue;
             }
-            const data = JSON.parse(line.slice(6));
+            const data = parse<Problem & Progress & { unit: string }>(line.slice(6));
             if (name === "problem") {
                 throw new HedgerowError(Number(data.status), data);
             }

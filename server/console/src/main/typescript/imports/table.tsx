@@ -1,11 +1,23 @@
 /** One table of the files: what its rows and columns become, above its first rows. */
 import { useState } from "react";
 import { ArrowRight, KeyRound } from "lucide-react";
-import type { ColumnChoice, FileChoice, NodeType, ProposedTable } from "hedgerow-client/api";
+import type { ColumnChoice, FileChoice, Json, NodeType, ProposedTable } from "hedgerow-client/api";
 import { count } from "../base/format";
 import { Segments, TypeName } from "../base/parts";
+import { text as textOf } from "../base/values";
 
-const TYPES = ["String", "I64", "F64", "Decimal(18,4)", "Bool", "Date", "DateTime"];
+const TYPES = [
+    "String",
+    "I64",
+    "F64",
+    "Decimal(18,2)",
+    "Decimal(18,4)",
+    "Decimal(38,9)",
+    "Decimal(38,18)",
+    "Bool",
+    "Date",
+    "DateTime",
+];
 const NAME = /^\P{Cc}{1,64}$/u;
 
 /** A field for a name. It reports a name when the user leaves it, and marks what is not one. */
@@ -221,7 +233,7 @@ export function TableCard({
     targets: string[];
     hue: string;
     known: NodeType | undefined;
-    rows: Record<string, unknown>[];
+    rows: Record<string, Json>[];
     choice: FileChoice;
     choose: (choice: FileChoice) => void;
 }) {
@@ -351,7 +363,7 @@ export function TableCard({
                             <tr key={index}>
                                 {columns.map((column) => (
                                     <td key={column} className={choice.columns?.[column]?.leftOut ? "left-out" : ""}>
-                                        {text(row[column])}
+                                        {textOf(row[column] ?? "")}
                                     </td>
                                 ))}
                             </tr>
@@ -362,6 +374,3 @@ export function TableCard({
         </section>
     );
 }
-
-const text = (value: unknown): string =>
-    value === null || value === undefined ? "" : typeof value === "object" ? JSON.stringify(value) : String(value);

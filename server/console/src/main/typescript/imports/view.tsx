@@ -24,13 +24,14 @@ import { TableCard } from "./table";
 
 const HUES = 10;
 const QUERIES = 3;
+const GRAPH_NAME = /^[A-Za-z][\w./-]*$/;
 
 const nameOf = (file: File | undefined): string =>
     (file?.name ?? "")
         .replace(/\.[a-z]+(\.gz|\.zst)?$/i, "")
         .toLowerCase()
         .replace(/[^a-z0-9]+/g, "-")
-        .replace(/^-|-$/g, "") || "graph";
+        .replace(/^[-\d]+|-$/g, "") || "graph";
 
 const isCount = (query: string): boolean => query.endsWith("RETURN count(*)");
 
@@ -183,6 +184,11 @@ function Import({ files, graph }: { files: File[]; graph: string | undefined }) 
         ? proposal.graph.nodes + proposal.graph.relationships
         : (proposal?.tables.reduce((sum, each) => sum + each.rows, 0) ?? 0);
 
+    const wrongName = isTaken
+        ? "There is a graph with this name. Open it, and drop the files there to change it."
+        : graph === undefined && !GRAPH_NAME.test(name)
+          ? `The name must be a letter, followed by letters, digits or . _ / -, got '${name}'.`
+          : undefined;
     const hasWork = graph === undefined ? rows > 0 || proposal?.graph : preview && changesAnything(preview);
 
     const nodes = proposal?.tables.filter((each) => each.ends.length === 0 && each.key.length === 1) ?? [];
@@ -218,7 +224,7 @@ function Import({ files, graph }: { files: File[]; graph: string | undefined }) 
         }
     };
     const show = async (loaded: LoadedImport) => {
-        forgetFiles();
+        forgetFiles(graph);
         await client.invalidateQueries();
         if (loaded.review) {
             go({ view: "review", graph: graph ?? name, id: loaded.review });
@@ -231,7 +237,7 @@ function Import({ files, graph }: { files: File[]; graph: string | undefined }) 
         }
     };
     const leave = () => {
-        forgetFiles();
+        forgetFiles(graph);
         go(graph === undefined ? { view: "graphs" } : { view: "graph", graph });
     };
     /** Stops the load, and keeps the proposal. */
@@ -362,25 +368,24 @@ function Import({ files, graph }: { files: File[]; graph: string | undefined }) 
                                     value={name}
                                     maxLength={100}
                                     spellCheck={false}
-                                    aria-invalid={isTaken}
+                                    aria-invalid={wrongName !== undefined}
                                     onChange={(event) => setName(event.target.value.trim())}
                                 />
                             </label>
                         )}
                         <Button
                             primary
-                            disabled={name === "" || isTaken || progress !== null || !hasWork}
+                            disabled={wrongName !== undefined || progress !== null || !hasWork}
                             onClick={() => void load()}
                         >
                             <Check /> {graph === undefined ? `Load ${plural(rows, "row")}` : "Review the changes"}
                         </Button>
                         <Button onClick={leave}>Cancel</Button>
-                        <span className={isTaken ? "changed" : "muted"}>
-                            {isTaken
-                                ? "There is a graph with this name. Open it, and drop the files there to change it."
-                                : graph === undefined
-                                  ? "All rows are one commit."
-                                  : `The changes go to a branch. ${graph} changes when you merge it.`}
+                        <span className={wrongName ? "changed" : "muted"}>
+                            {wrongName ??
+                                (graph === undefined
+                                    ? "All rows are one commit."
+                                    : `The changes go to a branch. ${graph} changes when you merge it.`)}
                         </span>
                     </div>
                 </fieldset>
@@ -396,7 +401,7 @@ const joined = (before: File[], added: File[]): File[] => [
 ];
 
 export default function ImportView({ graph }: { graph?: string }) {
-    const [files, setFiles] = useState(chosenFiles);
+    const [files, setFiles] = useState(() => chosenFiles(graph));
     const add = (chosen: Iterable<File>) => setFiles((before) => joined(before, [...chosen]));
     return (
         <Page

@@ -1,7 +1,7 @@
 /** Chooses the branch, commit or time that a view reads. */
 import { Clock, GitBranch, GitCommitHorizontal, GitCompareArrows } from "lucide-react";
 import type { Commit } from "hedgerow-client/api";
-import { useBranches, useCommits } from "../base/data";
+import { useBranches, useCommits, useRelease } from "../base/data";
 import { ago, moment as fullTime, short } from "../base/format";
 import { type Choice, PickerButton } from "../base/picker";
 
@@ -10,6 +10,8 @@ interface AtOptions {
     branch: string;
     /** A commit or time; undefined for the newest commit of the branch. */
     moment: string | undefined;
+    /** Whether the view reads the newest commit although a release is pinned. */
+    ignoresRelease?: boolean | undefined;
     onChange: (branch: string, moment: string | undefined) => void;
 }
 
@@ -61,12 +63,14 @@ export function BasePicker({ graph, branch, base, onChange }: BaseOptions) {
     );
 }
 
-export function AtPicker({ graph, branch, moment, onChange }: AtOptions) {
+export function AtPicker({ graph, branch, moment, ignoresRelease, onChange }: AtOptions) {
+    const isPinned = useRelease(graph, branch).data?.release !== undefined && !ignoresRelease;
+    const present = isPinned ? "Release" : "Newest commit";
     const branches = useBranches(graph).data?.branches ?? [];
     const commits = useCommits(graph, branch).data?.pages.flatMap((page) => page.commits) ?? [];
     const newest: Choice = {
         id: "newest",
-        text: "Newest commit",
+        text: present,
         icon: <Clock />,
         chosen: moment === undefined,
         run: () => onChange(branch, undefined),
@@ -93,7 +97,7 @@ export function AtPicker({ graph, branch, moment, onChange }: AtOptions) {
             >
                 <Clock />
                 {moment === undefined
-                    ? "Newest commit"
+                    ? present
                     : shown
                       ? ago(shown.at)
                       : moment.includes("~")

@@ -5,6 +5,7 @@ import type { Blame, Change, Json, NodeChange, NodeHistory, NodeType, Schema, Va
 import { count } from "../base/format";
 import { after, get, graphPath } from "../base/data";
 import { Button, Link, Loaded, Time, TypeName } from "../base/parts";
+import { isDotSegment } from "../base/place";
 import { type NodeCell, differing, hue, keyText, withLabels } from "../base/values";
 import { CommitLink } from "../views/commits";
 import { Value } from "./cells";
@@ -245,13 +246,18 @@ export function EntityHistory({
     limit: number;
 }) {
     const path = `${graphPath(graph)}/${historyPath(entity)}on=${encodeURIComponent(at)}&limit=${limit}`;
+    const hasAddress = !isNode(entity) || !isDotSegment(keyText(entity.key));
     const history = useInfiniteQuery({
+        enabled: hasAddress,
         queryKey: ["history", graph, at, path],
         queryFn: ({ signal, pageParam }) => get<NodeHistory>(path + after(pageParam), signal),
         initialPageParam: "",
         getNextPageParam: (page) => page.next,
         placeholderData: undefined,
     });
+    if (!hasAddress) {
+        return <p className="faint">The history of a node with this key cannot be read.</p>;
+    }
     return (
         <Loaded of={history} lines={3}>
             {({ pages }) => (
@@ -280,8 +286,3 @@ export function EntityHistory({
         </Loaded>
     );
 }
-
-/** The link to the page of a node. */
-export const nodeLink = (graph: string, at: string, node: NodeCell, children: ReactNode) => (
-    <Link to={{ view: "node", graph, type: node.type, key: keyText(node.key), at }}>{children}</Link>
-);

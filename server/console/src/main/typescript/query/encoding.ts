@@ -17,31 +17,59 @@ export function numberOf(value: Json | undefined): number {
     return found.kind === "number" ? Number(found.text) : NaN;
 }
 
-export const short = (value: number): string => value.toLocaleString("en", { maximumSignificantDigits: 6 });
+/** A number of a result. Large integers that round to the same float differ in their digits. */
+interface Measure {
+    value: number;
+    digits: string;
+}
+
+const measureOf = (value: Json): Measure => ({ value: numberOf(value), digits: text(value) });
+
+const byDigits = new Intl.Collator("en", { numeric: true }).compare;
+
+const compare = (a: Measure, b: Measure): number =>
+    a.value - b.value || (Math.abs(a.value) > 2 ** 53 ? Math.sign(a.value) * byDigits(a.digits, b.digits) : 0);
+
+const inOrder = (measures: Measure[]): Measure[] =>
+    measures.filter(({ value }) => Number.isFinite(value)).sort(compare);
+
+/** The numbers with six digits, or with all if different ones would look the same. */
+function labels(measures: Measure[]): string[] {
+    const short = measures.map(({ value }) => value.toLocaleString("en", { maximumSignificantDigits: 6 }));
+    const all = measures.map(({ digits }) => digits);
+    return new Set(short).size < new Set(all).size ? all : short;
+}
 
 /** Up to five quantiles for many numbers, or else the most frequent values. `hues` has the colour of each value. */
 function colours(values: Json[]) {
-    const numbers = values.map(numberOf);
-    const sorted = numbers.filter(Number.isFinite).sort((a, b) => a - b);
+    const measures = values.map(measureOf);
+    const sorted = inOrder(measures);
     let hues: (string | undefined)[];
     let keys: { hue: string; text: string }[];
-    if (new Set(sorted).size > CATEGORIES.length) {
-        const starts = [...new Set(RAMP.map((_, i) => sorted[Math.floor((i * sorted.length) / RAMP.length)]!))];
+    if (new Set(sorted.map(({ digits }) => digits)).size > CATEGORIES.length) {
+        const starts = RAMP.map((_, i) => sorted[Math.floor((i * sorted.length) / RAMP.length)]!).filter(
+            (each, i, all) => i === 0 || compare(each, all[i - 1]!) > 0,
+        );
         // a value that fills most quantiles must not take all others into its colour
-        starts.push(...(starts.length === 1 ? [sorted.find((each) => each > starts[0]!)!] : []));
-        keys = starts.map((start, i) => {
-            const last = sorted.findLast((each) => each < (starts[i + 1] ?? Infinity))!;
-            const hue = RAMP[Math.round((i * (RAMP.length - 1)) / (starts.length - 1))]!;
-            return { hue, text: [...new Set([start, last])].map(short).join(" to ") };
-        });
-        hues = numbers.map((each) => keys[starts.findLastIndex((start) => each >= start && each < Infinity)]?.hue);
+        starts.push(...(starts.length === 1 ? [sorted.find((each) => compare(each, starts[0]!) > 0)!] : []));
+        const before = (next?: Measure) => sorted.findLast((each) => !next || compare(each, next) < 0)!;
+        const bounds = labels(starts.flatMap((start, i) => [start, before(starts[i + 1])]));
+        keys = starts.map((_, i) => ({
+            hue: RAMP[Math.round((i * (RAMP.length - 1)) / (starts.length - 1))]!,
+            text: [...new Set(bounds.slice(2 * i, 2 * i + 2))].join(" to "),
+        }));
+        hues = measures.map((each) =>
+            Number.isFinite(each.value)
+                ? keys[starts.findLastIndex((start) => compare(each, start) >= 0)]?.hue
+                : undefined,
+        );
     } else {
         const texts = values.map((each) => (each === null ? undefined : text(each)));
         const named = [...Map.groupBy(texts, (each) => each)]
             .sort((a, b) => b[1].length - a[1].length)
             .flatMap(([name]) => name ?? [])
             .slice(0, CATEGORIES.length)
-            .sort(new Intl.Collator("en", { numeric: true }).compare);
+            .sort(byDigits);
         keys = named.map((name, i) => ({ hue: CATEGORIES[i]!, text: name }));
         hues = texts.map((each) => keys.find((key) => key.text === each)?.hue);
     }
@@ -55,11 +83,12 @@ function colours(values: Json[]) {
 /** Factors of the normal size. Anything but a number gets the smallest. */
 function sizes(values: Json[], isLine: boolean) {
     const numbers = values.map(numberOf);
-    const sorted = numbers.filter(Number.isFinite).sort((a, b) => a - b);
-    const [least, most] = [sorted[0], sorted.at(-1)];
+    const sorted = inOrder(values.map(measureOf));
+    const [least, most] = [sorted[0]?.value, sorted.at(-1)?.value];
     const share = (value: number) => (Number.isFinite(value) && (value - least!) / (most! - least!)) || 0;
     const factors = numbers.map((each) => (isLine ? 1 + 3 * share(each) : Math.sqrt(0.4 + 4.6 * share(each))));
-    return { factors, least, most, lacks: sorted.length < values.length };
+    const range = labels([...sorted.slice(0, 1), ...sorted.slice(-1)]);
+    return { factors, least: range[0], most: range[1], lacks: sorted.length < values.length };
 }
 
 /** The colours and sizes that the user has chosen for the elements of one type, in their order. */

@@ -1,7 +1,7 @@
 /** Writes all rows of a query to a file, also those that the page does not show. */
 import type { Json, QueryHeader } from "hedgerow-client/api";
-import { plain } from "../base/values";
-import type { QueryText } from "./run";
+import { cell, plain, text } from "../base/values";
+import type { Result } from "./result";
 import { run } from "./stream";
 
 export type Format = "csv" | "raw-csv" | "json";
@@ -11,26 +11,26 @@ const FORMULA = /^(?!-\d+(\.\d+)?([eE][-+]?\d+)?$)['\s]*[-=+@＝＋－＠]/;
 
 /** A null is empty, and an empty text is `""`, as in exports of `hedgerow query`. */
 function field(value: Json, format: Format): string {
-    const simple = plain(value);
-    if (simple === null) {
+    if (cell(value).kind === "null") {
         return "";
     }
-    const raw = typeof simple === "object" ? JSON.stringify(simple) : String(simple);
-    const text = format === "csv" && FORMULA.test(raw) ? `'${raw}` : raw;
-    return text === "" || /[",\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
+    const raw = text(value);
+    const shown = format === "csv" && FORMULA.test(raw) ? `'${raw}` : raw;
+    return shown === "" || /[",\r\n]/.test(shown) ? `"${shown.replaceAll('"', '""')}"` : shown;
 }
 
 /** Characters of a file that the page keeps itself. */
 const KEPT_MAX = 4_000_000;
 
-export async function download(graph: string, query: QueryText, format: Format): Promise<void> {
+/** The rows of the page if it has all, and else those of the same query at the same commit. */
+export async function download(graph: string, result: Result, format: Format): Promise<void> {
     const isCsv = format !== "json";
     const parts: BlobPart[] = [];
     let recent: string[] = [];
     let characters = 0;
-    const add = (text: string) => {
-        recent.push(text);
-        characters += text.length;
+    const add = (part: string) => {
+        recent.push(part);
+        characters += part.length;
         if (characters > KEPT_MAX) {
             store();
         }
@@ -53,7 +53,13 @@ export async function download(graph: string, query: QueryText, format: Format):
         },
         rows: (rows: Json[][]) => add(rows.map(line).join("")),
     };
-    await run(graph, query, null, listener, new AbortController().signal);
+    if (result.summary?.truncated === false) {
+        listener.header(result.header!);
+        listener.rows(result.rows);
+    } else {
+        const query = { ...result.query, at: result.header!.commit, readOnly: true };
+        await run(graph, query, listener, new AbortController().signal);
+    }
     store();
     const file = new Blob(parts, { type: isCsv ? "text/csv" : "application/x-ndjson" });
     save(file, `${graph.replaceAll("/", "-")}.${isCsv ? "csv" : "jsonl"}`);

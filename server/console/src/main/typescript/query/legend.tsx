@@ -2,20 +2,20 @@
 import { type CSSProperties, Fragment } from "react";
 import { useMutation } from "@tanstack/react-query";
 import type { Json, Schema } from "hedgerow-client/api";
-import { newKey } from "hedgerow-client/http";
 import { client, graphPath, useCaller } from "../base/data";
 import { count } from "../base/format";
 import { Failure, TypeName } from "../base/parts";
 import { type Choice, PickerButton } from "../base/picker";
-import { request } from "../base/request";
 import { HUES, type Look, captionProperty, hue, lookOf, setLook } from "../base/values";
-import { encoding, numberOf, short } from "./encoding";
+import { write } from "../base/write";
+import { encoding, numberOf } from "./encoding";
 import type { Element } from "./graph";
 
 const COLOURS = ["Grey", "Blue", "Orange", "Teal", "Magenta", "Olive", "Violet", "Pink", "Green", "Slate", "Red"];
 
 const canName = (value: Json): boolean =>
-    typeof value !== "object" || ["$integer", "$decimal", "$date"].some((tag) => value !== null && tag in value);
+    typeof value !== "object" ||
+    ["$integer", "$float", "$decimal", "$date"].some((tag) => value !== null && tag in value);
 
 interface Options {
     schema: Schema;
@@ -43,11 +43,9 @@ function Keys({ colour, size }: ReturnType<typeof encoding>) {
                 <span className="keys" role="group" aria-label={`Size by ${size.name}`}>
                     <b>{size.name}</b>
                     <TypeName hue="hue-0">
-                        {[size.least !== undefined && short(size.least), size.lacks && "no number"]
-                            .filter(Boolean)
-                            .join(" or ")}
+                        {[size.least, size.lacks && "no number"].filter(Boolean).join(" or ")}
                     </TypeName>
-                    {size.most !== size.least && <TypeName hue="hue-0 largest">{short(size.most!)}</TypeName>}
+                    {size.most !== size.least && <TypeName hue="hue-0 largest">{size.most}</TypeName>}
                 </span>
             )}
         </>
@@ -63,7 +61,7 @@ export function Legend({ schema, elements, onChange, onStored }: Options) {
     const store = useMutation({
         mutationFn: async (type: string) => {
             const body = { captions: { [type]: lookOf(schema.graph, type).caption } };
-            await request("POST", `${graphPath(schema.graph)}/rules`, { body, key: newKey() });
+            await write("POST", `${graphPath(schema.graph)}/rules`, body);
             await client.invalidateQueries({ queryKey: ["schema"] });
             choose(type, { caption: undefined });
             onStored();

@@ -1,8 +1,8 @@
-/** The results of the last query or script of a tab. Rows are added while they arrive. */
-import { useCallback, useEffect, useRef, useState } from "react";
+/** The results of the last query or script of each tab. Rows are added while they arrive. */
+import { useEffect, useRef, useState } from "react";
 import type { Json, QueryHeader, QuerySummary } from "hedgerow-client/api";
-import { type QueryText, ROWS_MAX, check } from "./run";
-import { run } from "./stream";
+import { type QueryText, check } from "./run";
+import { runStatement } from "./statement";
 
 export interface Result {
     query: QueryText;
@@ -12,22 +12,64 @@ export interface Result {
     summary?: QuerySummary;
     error?: Error;
     running: boolean;
+    /** Whether the statement ended by itself although the user had stopped it. */
+    outranStop?: boolean;
+}
+
+interface Shown {
+    results: Result[];
+    index: number;
+    /** The query of a run that has no rows yet, while `results` are still those of the run before. */
+    pending?: QueryText;
+}
+
+const NOTHING: Shown = { results: [], index: 0 };
+
+class Run {
+    readonly stop = new AbortController();
+    readonly abandon = new AbortController();
+
+    constructor(readonly query: QueryText) {}
+
+    /** Nobody waits for the result any more. What can write goes on, since only Stop says what became of it. */
+    leave(): void {
+        if (this.query.readOnly) {
+            this.abandon.abort();
+        }
+    }
+}
+
+/** The statements of a script. None runs if one has an error, since a stray semicolon can cut a DELETE from its WHERE. */
+async function statementsOf(graph: string, { cypher, at }: QueryText, signal: AbortSignal): Promise<string[]> {
+    const found = cypher.includes(";") ? await check(graph, cypher, at, signal) : undefined;
+    const problem = found?.problems[0];
+    if (problem) {
+        const line = cypher.slice(0, problem.start).split("\n").length;
+        throw new Error(`Nothing has run, because of an error in line ${line}: ${problem.message}`);
+    }
+    return found && found.statements.length > 1 ? found.statements : [cypher];
 }
 
 /**
  * Runs one statement at a time, each in its own transaction, and stops at the first failure. The former result stays
  * until the first rows of the next one. A statement that has not run has neither a summary nor an error.
+ *
+ * @param tab the id of the open tab
  */
-export function useRunner(graph: string, onWritten: () => void) {
-    const [{ results, index }, setShown] = useState({ results: [] as Result[], index: 0 });
-    const control = useRef<AbortController>(null);
-    const stop = useCallback(() => control.current?.abort(), []);
-    useEffect(() => stop, [stop]);
+export function useRunner(graph: string, tab: string, onWritten: () => void) {
+    const [byTab, setByTab] = useState<Record<string, Shown>>({});
+    const runs = useRef(new Map<string, Run>());
+    useEffect(() => {
+        const all = runs.current;
+        return () => all.forEach((each) => each.leave());
+    }, []);
+    const change = (id: string, next: (old: Shown) => Shown) =>
+        setByTab((old) => ({ ...old, [id]: next(old[id] ?? NOTHING) }));
 
-    const start = async (query: QueryText) => {
-        stop();
-        const own = new AbortController();
-        control.current = own;
+    const start = async (query: QueryText, id: string) => {
+        runs.current.get(id)?.leave();
+        const own = new Run(query);
+        runs.current.set(id, own);
         const waiting = (cypher: string): Result => ({ query: { ...query, cypher }, rows: [], running: false });
         let all = [waiting(query.cypher)];
         let next = all[0]!;
@@ -35,8 +77,9 @@ export function useRunner(graph: string, onWritten: () => void) {
         const show = () => {
             cancelAnimationFrame(frame);
             frame = 0;
-            if (control.current === own) {
-                setShown({ results: all.map((each) => ({ ...each })), index: all.indexOf(next) });
+            if (runs.current.get(id) === own) {
+                const shown = { results: all.map((each) => ({ ...each })), index: all.indexOf(next) };
+                change(id, () => shown);
             }
         };
         const listener = {
@@ -47,39 +90,50 @@ export function useRunner(graph: string, onWritten: () => void) {
                 frame ||= requestAnimationFrame(show);
             },
         };
-        setShown((old) => ({ results: [{ ...(old.results[old.index] ?? next), running: true }], index: 0 }));
+        const first = next;
+        change(id, (old) => ({
+            results: [{ ...(old.results[old.index] ?? first), running: true }],
+            index: 0,
+            pending: query,
+        }));
+        const signals = { stop: own.stop.signal, abandon: own.abandon.signal };
         try {
-            if (query.cypher.includes(";")) {
-                const {
-                    statements,
-                    problems: [problem],
-                } = await check(graph, query.cypher, query.at, own.signal);
-                if (problem) {
-                    // a stray semicolon can separate a DELETE from its WHERE
-                    const line = query.cypher.slice(0, problem.start).split("\n").length;
-                    throw new Error(`Nothing has run, because of an error in line ${line}: ${problem.message}`);
-                }
-                all = statements.length > 1 ? statements.map(waiting) : all;
-            }
+            all = (await statementsOf(graph, query, signals.abandon)).map(waiting);
             for (next of all) {
+                if (signals.stop.aborted) {
+                    throw new Error("The query was stopped before this statement.");
+                }
                 next.running = true;
                 if (all.length > 1) {
                     show();
                 }
-                next.summary = await run(graph, next.query, ROWS_MAX, listener, own.signal);
+                next.summary = await runStatement(graph, next.query, listener, signals);
+                next.outranStop = signals.stop.aborted;
                 next.running = false;
             }
         } catch (error) {
-            next.error = own.signal.aborted
-                ? new Error("The query was stopped. If it writes, it may have committed.")
-                : (error as Error);
+            next.error = error as Error;
             next.running = false;
         }
         show();
-        if (all.some((each) => each.summary?.written)) {
+        if (!query.readOnly) {
             onWritten();
         }
     };
-    const choose = (index: number) => setShown((old) => ({ ...old, index }));
-    return { results, result: results[index], choose, start: (query: QueryText) => void start(query), stop };
+    const { results, index, pending } = byTab[tab] ?? NOTHING;
+    return {
+        results,
+        result: results[index],
+        /** Whether the tab runs something that can write, which must not begin again meanwhile. */
+        isWriting: results.some((each) => each.running && !(pending ?? each.query).readOnly),
+        choose: (chosen: number) => change(tab, (old) => ({ ...old, index: chosen })),
+        start: (query: QueryText, id = tab) => void start(query, id),
+        stop: () => runs.current.get(tab)?.stop.abort(),
+        /** Drops the result of a tab that is closed, or shows another version. */
+        forget: (id: string) => {
+            runs.current.get(id)?.leave();
+            runs.current.delete(id);
+            change(id, () => NOTHING);
+        },
+    };
 }

@@ -28,7 +28,7 @@ interface AskOptions {
 export function read(graph: string, cypher: string, options: AskOptions = {}): Promise<Answer> {
     const { at = "main", parameters = {}, maxRows = 1000, timeoutMs = 10_000, signal } = options;
     const body = { cypher, at, parameters, maxRows, timeoutMs, readOnly: true };
-    return request<Answer>("POST", path(graph, "?values=typed&numbers=safe"), signal ? { body, signal } : { body });
+    return request<Answer>("POST", path(graph, "?values=typed"), signal ? { body, signal } : { body });
 }
 
 export const ask = async (...given: Parameters<typeof read>): Promise<Json[][]> => (await read(...given)).rows;

@@ -2,10 +2,9 @@
 import { type FormEvent, useState } from "react";
 import { Bookmark } from "lucide-react";
 import type { Json } from "hedgerow-client/api";
-import { newKey } from "hedgerow-client/http";
 import { client, graphPath } from "../base/data";
 import { Button } from "../base/parts";
-import { request } from "../base/request";
+import { write } from "../base/write";
 import { Dialog } from "../dialog";
 import { WriteFailure } from "../reviews/repeat";
 
@@ -40,30 +39,41 @@ export function SaveButton({
     onBranch: (branch: string) => void;
 }) {
     const [open, setOpen] = useState(false);
+    const [busy, setBusy] = useState(false);
     const [error, setError] = useState<Error | null>(null);
     const save = async (event: FormEvent<HTMLFormElement>) => {
         event.preventDefault();
         const form = new FormData(event.currentTarget);
         setError(null);
+        setBusy(true);
         try {
             const path = `${graphPath(graph)}/stored-queries/${encodeURIComponent(String(form.get("name")).trim())}`;
             const typed = Object.keys(parameters).map((name) => [name, String(form.get(`$${name}`)).trim()] as const);
             const types = Object.fromEntries(typed.filter(([, type]) => type !== ""));
             // an empty field of the editor is no default
             const values = Object.entries(parameters).filter(([name, value]) => value !== "" || !(name in types));
-            await request("PUT", `${path}?on=${encodeURIComponent(branch)}`, {
-                body: { cypher, parameters: Object.fromEntries(values), types, kind: form.get("kind") },
-                key: newKey(),
+            await write("PUT", `${path}?on=${encodeURIComponent(branch)}`, {
+                cypher,
+                parameters: Object.fromEntries(values),
+                types,
+                kind: form.get("kind"),
             });
             await client.invalidateQueries();
             setOpen(false);
         } catch (failure) {
             setError(failure as Error);
         }
+        setBusy(false);
     };
     return (
         <>
-            <Button onClick={() => setOpen(true)} disabled={cypher.trim() === ""}>
+            <Button
+                onClick={() => {
+                    setError(null);
+                    setOpen(true);
+                }}
+                disabled={cypher.trim() === ""}
+            >
                 <Bookmark /> Save
             </Button>
             {open && (
@@ -97,7 +107,7 @@ export function SaveButton({
                         ))}
                         {error && <WriteFailure {...{ graph, branch, error, onBranch }} />}
                         <div className="row">
-                            <Button primary type="submit">
+                            <Button primary type="submit" disabled={busy}>
                                 Save
                             </Button>
                             <Button onClick={() => setOpen(false)}>Cancel</Button>

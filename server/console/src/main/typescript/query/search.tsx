@@ -1,4 +1,4 @@
-/** Searches the full-text and vector indexes of a graph, for the search field. */
+/** Searches the texts of a graph, for the search field. The server uses its indexes, or scans a small graph. */
 import type { ReactNode } from "react";
 import type { Json, Passage, SearchResult } from "hedgerow-client/api";
 import { request } from "../base/request";
@@ -16,12 +16,11 @@ const TIME_MS = 5000;
 const LEAD = 24;
 
 /** The best nodes among the hits. Relationships have no page to open. */
-export async function searchNodes(graph: string, text: string, signal: AbortSignal): Promise<Match[]> {
-    const result = await request<SearchResult>(
-        "POST",
-        `/v1/graphs/${encodeURIComponent(graph)}/search?values=typed&numbers=safe`,
-        { body: { text, limit: HITS_MAX, timeoutMs: TIME_MS }, signal },
-    );
+export async function searchNodes(graph: string, at: string, text: string, signal: AbortSignal): Promise<Match[]> {
+    const result = await request<SearchResult>("POST", `/v1/graphs/${encodeURIComponent(graph)}/search?values=typed`, {
+        body: { text, at, limit: HITS_MAX, timeoutMs: TIME_MS },
+        signal,
+    });
     return result.hits.flatMap(({ node, passage }) => {
         const found = cell(node ? ({ $node: node } as unknown as Json) : null);
         return found.kind === "node" ? [{ text, node: found.node, passage }] : [];

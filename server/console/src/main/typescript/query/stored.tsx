@@ -1,23 +1,20 @@
 /** Runs a stored query by its name, with a field for each parameter. */
 import { type FormEvent, useState } from "react";
-import type { StoredQuery, Json, QueryResult } from "hedgerow-client/api";
-import { newKey } from "hedgerow-client/http";
+import type { StoredQuery, QueryResult } from "hedgerow-client/api";
 import { client, graphPath } from "../base/data";
+import { ValueEditor } from "../base/editor";
 import { plural, short, totals } from "../base/format";
+import { type Field, problem, typedValue } from "../base/input";
 import { Button } from "../base/parts";
 import { go } from "../base/place";
-import { request } from "../base/request";
 import { text } from "../base/values";
+import { write } from "../base/write";
 import { Dialog } from "../dialog";
 import { WriteFailure } from "../reviews/repeat";
+import { parameterTexts } from "./parameters";
 import { Brief } from "./vector";
 
 const ROWS_MAX = 100;
-
-/** The server parses text as the declared type, so only JSON is parsed here. */
-function argument(type: string, typed: string): Json {
-    return type.startsWith("Json") ? (JSON.parse(typed) as Json) : typed;
-}
 
 function Outcome({ result }: { result: QueryResult }) {
     const written = result.written && totals(result.written.counts);
@@ -57,23 +54,35 @@ function Outcome({ result }: { result: QueryResult }) {
     );
 }
 
-export function RunStored({ graph, query, onClose }: { graph: string; query: StoredQuery; onClose: () => void }) {
+type RunOptions = { graph: string; at: string; query: StoredQuery; onClose: () => void };
+
+export function RunStored({ graph, at: shown, query, onClose }: RunOptions) {
     const [outcome, setOutcome] = useState<QueryResult | Error | "running" | null>(null);
-    const [at, setAt] = useState("main");
+    const [at, setAt] = useState(shown);
+    const [typed, setTyped] = useState<Record<string, string>>({});
     const types = Object.entries(query.types ?? {});
     const writes = query.kind === "mutation";
+    const fieldOf = (name: string, type: string): Field => ({
+        type: type.replace(/\?$/, ""),
+        nullable: type.endsWith("?") || Object.hasOwn(query.parameters, name),
+    });
+    const canRun =
+        outcome !== "running" && !types.some(([name, type]) => problem(fieldOf(name, type), typed[name] ?? ""));
     const run = async (event: FormEvent<HTMLFormElement>) => {
         event.preventDefault();
-        const form = new FormData(event.currentTarget);
-        const typed = (name: string) => String(form.get(`$${name}`));
+        if (!canRun) {
+            return;
+        }
         setOutcome("running");
         try {
-            const given = types.filter(([name]) => typed(name) !== "");
-            const parameters = Object.fromEntries(given.map(([name, type]) => [name, argument(type, typed(name))]));
-            const path = `${graphPath(graph)}/stored-queries/${encodeURIComponent(query.name)}/run?numbers=safe&values=typed`;
+            const given = types.filter(([name]) => typed[name]);
+            const parameters = Object.fromEntries(
+                given.map(([name, type]) => [name, typedValue(fieldOf(name, type), typed[name]!)]),
+            );
+            const path = `${graphPath(graph)}/stored-queries/${encodeURIComponent(query.name)}/run?values=typed`;
             // the text that this dialog shows is that of main
             const body = { parameters, at, definedAt: "main", maxRows: ROWS_MAX };
-            setOutcome(await request<QueryResult>("POST", path, { body, key: newKey() }));
+            setOutcome(await write<QueryResult>("POST", path, body));
             if (writes) {
                 await client.invalidateQueries();
             }
@@ -82,11 +91,16 @@ export function RunStored({ graph, query, onClose }: { graph: string; query: Sto
         }
     };
     const edit = () => {
-        go({ view: "query", graph, text: query.cypher });
+        go({ view: "query", graph, at, text: query.cypher, parameters: parameterTexts(query.parameters) });
         onClose();
     };
     return (
-        <Dialog label={`Run ${query.name}`} className="form-dialog migration-dialog" onClose={onClose}>
+        <Dialog
+            label={`Run ${query.name}`}
+            className="form-dialog migration-dialog"
+            holds={outcome === "running"}
+            onClose={onClose}
+        >
             <form onSubmit={(event) => void run(event)}>
                 <h2>{query.name}</h2>
                 {query.description && <p>{query.description}</p>}
@@ -98,11 +112,13 @@ export function RunStored({ graph, query, onClose }: { graph: string; query: Sto
                         <code>
                             ${name}: {type}
                         </code>
-                        <input
-                            name={`$${name}`}
-                            spellCheck={false}
+                        <ValueEditor
+                            label={`$${name}: ${type}`}
+                            field={fieldOf(name, type)}
+                            typed={typed[name] ?? ""}
                             placeholder={name in query.parameters ? text(query.parameters[name]) : ""}
-                            required={!type.endsWith("?") && !(name in query.parameters)}
+                            onChange={(next) => setTyped({ ...typed, [name]: next })}
+                            onKey={({ key, currentTarget }) => key === "Enter" && currentTarget.form!.requestSubmit()}
                         />
                     </label>
                 ))}
@@ -121,7 +137,7 @@ export function RunStored({ graph, query, onClose }: { graph: string; query: Sto
                 )}
                 {outcome && outcome !== "running" && !(outcome instanceof Error) && <Outcome result={outcome} />}
                 <div className="row">
-                    <Button primary type="submit" disabled={outcome === "running"}>
+                    <Button primary type="submit" disabled={!canRun}>
                         Run
                     </Button>
                     {query.cypher && <Button onClick={edit}>Open in the editor</Button>}

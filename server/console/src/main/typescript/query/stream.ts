@@ -1,9 +1,9 @@
 /** Streams the rows of a query, which are shown while they arrive. Closing the stream stops the query. */
-import type { Json, QueryHeader, QuerySummary } from "hedgerow-client/api";
+import type { Json, Query, QueryHeader, QuerySummary } from "hedgerow-client/api";
 import { HedgerowError } from "hedgerow-client/http";
 import { lineGroups } from "hedgerow-client/lines";
 import { parse, send } from "../base/request";
-import { type QueryText, path } from "./run";
+import { path } from "./run";
 
 export interface Listener {
     header: (header: QueryHeader) => void;
@@ -13,14 +13,14 @@ export interface Listener {
 /** Runs a query. Its rows go to the listener in groups. */
 export async function run(
     graph: string,
-    query: QueryText,
-    rowsMax: number | null,
+    body: Query,
     listener: Listener,
     signal: AbortSignal,
+    key?: string,
 ): Promise<QuerySummary> {
-    const body = rowsMax === null ? query : { ...query, maxRows: rowsMax };
-    const response = await send("POST", path(graph, "?values=typed&numbers=safe"), {
+    const response = await send("POST", path(graph, "?values=typed"), {
         body,
+        key,
         accept: "application/x-ndjson",
         signal,
     });

@@ -1,9 +1,11 @@
-import type { Json } from "hedgerow-client/api";
 /**
  * Queries that the user has open, for each graph. They survive a reload and a lost session. Each window has its own;
  * a new one begins with those that were changed last.
  */
 import { useEffect, useState } from "react";
+import { hasPassword, withoutPassword } from "../base/passwords";
+import { isMoment } from "../base/place";
+import { readDraft, writeDraft } from "../base/storage";
 
 export interface Tab {
     id: string;
@@ -11,9 +13,11 @@ export interface Tab {
     /** The branch that the tab reads and changes. */
     branch: string;
     /** A commit or time, if the tab does not read the newest state of the branch. */
-    moment?: string;
+    moment?: string | undefined;
     /** Values of the parameters, as typed. */
     parameters: Record<string, string>;
+    /** Whether it is as a link has opened it, so that closing it loses nothing that was typed. */
+    isLink?: boolean;
 }
 
 export interface Tabs {
@@ -21,11 +25,12 @@ export interface Tabs {
     open: string;
 }
 
-const TABS_MAX = 20;
+/** Older tabs of links make room for a new one. */
+const LINKS_MAX = 20;
 
 export const viewOf = (tab: Tab): string => tab.moment ?? tab.branch;
 
-const isMoment = (at: string): boolean => /^co_|^\d{4}-|~/.test(at);
+export const openTab = ({ tabs, open }: Tabs): Tab => tabs.find((each) => each.id === open) ?? tabs[0]!;
 
 let next = 0;
 
@@ -36,66 +41,63 @@ export function newTab(text: string, at = "main"): Tab {
         : { id, text, branch: at, parameters: {} };
 }
 
+/** The tab after a change by the user. A parameter that was a password does not outlive its command. */
+export function changed(tab: Tab, values: Partial<Tab>): Tab {
+    const after = { ...tab, ...values };
+    const isTyped = after.text !== tab.text || after.parameters !== tab.parameters;
+    const forgets = hasPassword(tab.text) && !hasPassword(after.text);
+    return { ...after, ...(isTyped && { isLink: false }), ...(forgets && { parameters: {} }) };
+}
+
 /** The first comment of the query, else its beginning. */
 export function title(text: string): string {
-    const comment = /^\s*\/\/\s*(.+)/.exec(text)?.[1];
-    const line = comment ?? text.trim().replace(/\s+/g, " ");
+    const shown = withoutPassword(text);
+    const comment = /^\s*\/\/\s*(.+)/.exec(shown)?.[1];
+    const line = comment ?? shown.trim().replace(/\s+/g, " ");
     return line === "" ? "New query" : line.length > 28 ? `${line.slice(0, 27)}…` : line;
 }
 
-const keyOf = (graph: string): string => `hedgerow:tabs:${graph}`;
+const nameOf = (graph: string): string => `tabs:${graph}`;
 
-function read(graph: string): Tabs | undefined {
-    const key = keyOf(graph);
-    try {
-        const stored: Tabs | null = JSON.parse(sessionStorage.getItem(key) ?? localStorage.getItem(key) ?? "null");
-        return stored && stored.tabs.length > 0 ? stored : undefined;
-    } catch {
-        return undefined;
+const read = (graph: string): Tabs | undefined => readDraft(nameOf(graph), sessionStorage) ?? readDraft(nameOf(graph));
+
+function write(graph: string, { tabs, open }: Tabs): void {
+    const kept = tabs.map((tab) =>
+        hasPassword(tab.text) ? { ...tab, text: withoutPassword(tab.text), parameters: {} } : tab,
+    );
+    for (const area of [sessionStorage, localStorage]) {
+        writeDraft(nameOf(graph), { tabs: kept, open }, area);
     }
 }
 
-/** Adds the query of a link, unless a tab has it already. */
-export function withLink(tabs: Tabs, text: string, at: string | undefined): Tabs {
-    const known = tabs.tabs.find((each) => each.text === text && (at === undefined || viewOf(each) === at));
+/** Opens the query of a link, in the tab that has it already, or else in a new one. */
+export function withLink(tabs: Tabs, text: string, at: string, parameters: Record<string, string> = {}): Tabs {
+    const known = [openTab(tabs), ...tabs.tabs].find(
+        (each) =>
+            each.text === text &&
+            viewOf(each) === at &&
+            Object.entries(parameters).every(([name, typed]) => each.parameters[name] === typed),
+    );
     if (known) {
         return { ...tabs, open: known.id };
     }
-    const added = newTab(text, at);
-    const kept = tabs.tabs.filter((each) => each.text.trim() !== "").slice(1 - TABS_MAX);
+    const added = { ...newTab(text, at), parameters, isLink: true };
+    const closed = tabs.tabs.filter((each) => each.isLink).slice(0, 1 - LINKS_MAX);
+    const kept = tabs.tabs.filter((each) => each.text.trim() !== "" && !closed.includes(each));
     return { tabs: [...kept, added], open: added.id };
 }
 
 /** Adds tabs before the query view of the graph opens. The first one is open then. */
 export function openQueries(graph: string, texts: string[]): void {
-    const added = texts.map((text) => newTab(text));
+    const added = texts.map((text) => ({ ...newTab(text), isLink: true }));
     if (added.length > 0) {
-        const known = read(graph)?.tabs ?? [];
-        const tabs = { tabs: [...known, ...added].slice(-TABS_MAX), open: added[0]!.id };
-        sessionStorage.setItem(keyOf(graph), JSON.stringify(tabs));
+        write(graph, { tabs: [...(read(graph)?.tabs ?? []), ...added], open: added[0]!.id });
     }
 }
 
 /** The tabs of a graph, which are stored at every change. */
 export function useTabs(graph: string, first: () => Tabs): [Tabs, (change: (tabs: Tabs) => Tabs) => void] {
     const [tabs, setTabs] = useState(() => read(graph) ?? first());
-    useEffect(() => {
-        const text = JSON.stringify(tabs);
-        sessionStorage.setItem(keyOf(graph), text);
-        localStorage.setItem(keyOf(graph), text);
-    }, [graph, tabs]);
+    useEffect(() => write(graph, tabs), [graph, tabs]);
     return [tabs, setTabs];
-}
-
-/** The values of parameters: JSON, else text. */
-export function parameterValues(tab: Tab, names: string[]): Record<string, Json> {
-    return Object.fromEntries(names.map((name) => [name, parameterValue(tab.parameters[name] ?? "")]));
-}
-
-function parameterValue(typed: string): Json {
-    try {
-        return JSON.parse(typed) as Json;
-    } catch {
-        return typed;
-    }
 }

@@ -3,7 +3,7 @@ import { useState } from "react";
 import { createPortal } from "react-dom";
 import type { Json } from "hedgerow-client/api";
 import { Button, CopyButton } from "../base/parts";
-import { cell, plain } from "../base/values";
+import { cell, plain, text } from "../base/values";
 import { Dialog } from "../dialog";
 
 /** A longer list of numbers counts as a vector. */
@@ -34,8 +34,7 @@ function abridged(value: Json): Json {
 
 /** The value on one line, without the coordinates of its vectors. */
 export function brief(value: Json | undefined): string {
-    const simple = plain(abridged(value ?? null));
-    return typeof simple === "string" ? simple : JSON.stringify(simple);
+    return text(abridged(value ?? null));
 }
 
 export function AllValues({ value, onClose }: { value: Json; onClose: () => void }) {
@@ -47,7 +46,7 @@ export function AllValues({ value, onClose }: { value: Json; onClose: () => void
             <form method="dialog">
                 <h2>{title}</h2>
                 <pre tabIndex={0} role="region" aria-label="Values">
-                    {vector ? (all as Json[]).join("\n") : JSON.stringify(all, null, 2)}
+                    {vector ? vector.map(text).join("\n") : JSON.stringify(all, null, 2)}
                 </pre>
                 <div>
                     <CopyButton small={false} text={() => JSON.stringify(all)}>

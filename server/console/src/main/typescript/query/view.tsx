@@ -1,5 +1,5 @@
 /** Queries on one graph: editor, table, drawing and plan. */
-import { type ReactNode, Suspense, lazy, useCallback, useEffect, useMemo, useRef, useState } from "react";
+import { type ReactNode, Suspense, lazy, useEffect, useEffectEvent, useRef, useState } from "react";
 import { Download, ListTree, Play, Plus, Square, Table2, Waypoints, X } from "lucide-react";
 import type { QueryCheck, Schema } from "hedgerow-client/api";
 import { client, useSchema } from "../base/data";
@@ -15,11 +15,12 @@ import { AtPicker, BasePicker } from "./at";
 import { Timeline } from "./timeline";
 import { type Format, download } from "./export";
 import { edgePattern, name } from "./names";
+import { Parameters, parameterTexts, parameterValues, typedFor } from "./parameters";
 import { type Result, useRunner } from "./result";
 import { ResultBody } from "./results";
 import { ROWS_MAX, check } from "./run";
 import { SaveButton } from "./save";
-import { type Tab, type Tabs, newTab, parameterValues, title, useTabs, viewOf, withLink } from "./tabs";
+import { type Tab, type Tabs, changed, newTab, openTab, title, useTabs, viewOf, withLink } from "./tabs";
 
 const Editor = lazy(() => import("./editor"));
 
@@ -35,13 +36,17 @@ function example(schema: Schema): string {
     return type ? `MATCH (n:${name(type.name)})\nRETURN n LIMIT 50` : "";
 }
 
-function TabList({ tabs, change }: { tabs: Tabs; change: (next: (tabs: Tabs) => Tabs) => void }) {
-    const close = (id: string) =>
+type TabOptions = { tabs: Tabs; change: (next: (tabs: Tabs) => Tabs) => void; onClose: (id: string) => void };
+
+function TabList({ tabs, change, onClose }: TabOptions) {
+    const close = (id: string) => {
+        onClose(id);
         change((before) => {
             const left = before.tabs.filter((each) => each.id !== id);
             const all = left.length > 0 ? left : [newTab("")];
             return { tabs: all, open: all.some((each) => each.id === before.open) ? before.open : all.at(-1)!.id };
         });
+    };
     const add = () =>
         change((before) => {
             const tab = newTab("", before.tabs.find((each) => each.id === before.open)?.branch);
@@ -78,27 +83,6 @@ function TabList({ tabs, change }: { tabs: Tabs; change: (next: (tabs: Tabs) => 
     );
 }
 
-function Parameters({ names, tab, update }: { names: string[]; tab: Tab; update: (change: Partial<Tab>) => void }) {
-    if (names.length === 0) {
-        return null;
-    }
-    return (
-        <div className="parameters">
-            {names.map((each) => (
-                <label key={each}>
-                    <code>${each}</code>
-                    <input
-                        value={tab.parameters[each] ?? ""}
-                        placeholder="text or JSON"
-                        spellCheck={false}
-                        onChange={(event) => update({ parameters: { ...tab.parameters, [each]: event.target.value } })}
-                    />
-                </label>
-            ))}
-        </div>
-    );
-}
-
 function Summary({ result }: { result: Result }) {
     const { summary, rows, running } = result;
     if (!summary) {
@@ -107,6 +91,13 @@ function Summary({ result }: { result: Result }) {
                 {rows.length > 0 ? `${count(rows.length)} rows …` : "Running …"}
             </span>
         ) : null;
+    }
+    if (summary.written?.replayed) {
+        return (
+            <span className="muted" role="status">
+                Committed once. The answer with its rows was lost.
+            </span>
+        );
     }
     const written = summary.written && totals(summary.written.counts);
     return (
@@ -122,6 +113,7 @@ function Summary({ result }: { result: Result }) {
                     <span className="removed">−{count(written.deleted)}</span>
                 </>
             )}
+            {result.outranStop && <b> · It had {written ? "committed" : "ended"} before it could be stopped.</b>}
         </span>
     );
 }
@@ -147,11 +139,10 @@ const Statements = ({ results, shown, choose }: StatementOptions) => (
 );
 
 /** A link to the same rows: the branch is replaced by the commit that was read. */
-const linkTo = (place: QueryPlace, result: Result): string =>
-    new URL(
-        address({ ...place, at: result.header?.commit ?? result.query.at, text: result.query.cypher }),
-        location.origin,
-    ).href;
+function linkTo(place: QueryPlace, { header, query }: Result): string {
+    const pinned = { ...place, at: header?.commit ?? query.at, text: query.cypher };
+    return new URL(address({ ...pinned, parameters: parameterTexts(query.parameters) }), location.origin).href;
+}
 
 function ResultBar({
     place,
@@ -171,7 +162,7 @@ function ResultBar({
     const save = (format: Format, text: string) => ({
         id: format,
         text,
-        run: () => void download(place.graph, { ...result.query, readOnly: true }, format).catch(setError),
+        run: () => void download(place.graph, result, format).catch(setError),
     });
     return (
         <div className="result-bar">
@@ -193,144 +184,155 @@ function ResultBar({
                     <CommitLink graph={place.graph} id={result.header.commit} />
                 </span>
             )}
-            <PickerButton
-                label="Export all rows"
-                placeholder="Format"
-                className="button small"
-                choices={[
-                    save("csv", "CSV"),
-                    save("raw-csv", "Raw CSV, with formulas unescaped"),
-                    save("json", "JSON, one object a line"),
-                ]}
-            >
-                <Download />
-                <span>Export</span>
-            </PickerButton>
+            {result.header && (
+                <PickerButton
+                    label="Export all rows"
+                    placeholder="Format"
+                    className="button small"
+                    choices={[
+                        save("csv", "CSV"),
+                        save("raw-csv", "Raw CSV, with formulas unescaped"),
+                        save("json", "JSON, one object a line"),
+                    ]}
+                >
+                    <Download />
+                    <span>Export</span>
+                </PickerButton>
+            )}
             <CopyButton text={() => linkTo(place, result)}>Copy link</CopyButton>
             {error && <Failure error={new Error(`Cannot export the rows: ${error.message}`)} />}
         </div>
     );
 }
 
-/** The tabs of the graph, with the query of the address in front. */
-function useOpenTabs(place: QueryPlace, schema: Schema | undefined) {
-    const [tabs, change] = useTabs(place.graph, () => {
-        const tab = newTab("", place.at);
-        return { tabs: [tab], open: tab.id };
-    });
-    useEffect(() => {
-        if (place.text !== undefined) {
-            change((before) => withLink(before, place.text!, place.at));
-        }
-    }, [place.text, place.at, change]);
-    const tab = tabs.tabs.find((each) => each.id === tabs.open) ?? tabs.tabs[0]!;
-    const update = useCallback(
-        (values: Partial<Tab>) =>
-            change((before) => ({
-                ...before,
-                tabs: before.tabs.map((each) => (each.id === before.open ? { ...each, ...values } : each)),
-            })),
-        [change],
-    );
-    const untouched = tabs.tabs.length === 1 && tab.text === "" && place.text === undefined;
-    useEffect(() => {
-        if (schema && untouched) {
-            update({ text: example(schema) });
-        }
-        // only when the schema arrives: an emptied editor stays empty
-    }, [schema === undefined]);
-    return { tabs, change, tab, update };
-}
-
-const keyOf = (at: string, text: string): string => `${at} ${text}`;
+/** The address of what a tab shows. */
+const placeOf = (graph: string, tab: Tab, names: string[]): QueryPlace => ({
+    view: "query",
+    graph,
+    at: viewOf(tab),
+    text: tab.text,
+    parameters: typedFor(names, tab.parameters),
+});
 
 export default function QueryView({ place }: { place: QueryPlace }) {
     const { graph } = place;
-    const schema = useSchema(graph, place.at).data;
-    const { tabs, change, tab, update } = useOpenTabs(place, schema);
-    const [checked, setChecked] = useState<QueryCheck | null>(null);
+    const [tabs, change] = useTabs(graph, () => {
+        const first = newTab("", place.at);
+        return { tabs: [first], open: first.id };
+    });
+    const tab = openTab(tabs);
+    const at = viewOf(tab);
+    const update = (values: Partial<Tab>) =>
+        change((before) => ({
+            ...before,
+            tabs: before.tabs.map((each) => (each.id === tab.id ? changed(each, values) : each)),
+        }));
+    const schema = useSchema(graph, at).data;
+    const [checks, setChecks] = useState<Record<string, QueryCheck & { text: string }>>({});
+    const checked = checks[tab.id];
+    const names = tab.text.trim() === "" ? [] : (checked?.parameters ?? []);
+    const typed = typedFor(names, tab.parameters);
     const [show, setShow] = useState<Shown>(place.show ?? "graph");
     const [base, setBase] = useState(place.base);
-    useEffect(() => setBase(place.base), [place.base]);
     const [baseCommit, setBaseCommit] = useState<string>();
-    const { results, result, choose, start, stop } = useRunner(graph, () => void client.invalidateQueries());
+    const runner = useRunner(graph, tab.id, () => void client.invalidateQueries());
+    const { results, result, choose, start, stop } = runner;
 
-    const checks = useRef<AbortController>(null);
-    const at = viewOf(tab);
-    const parameters = useMemo(() => (tab.text.trim() === "" ? [] : (checked?.parameters ?? [])), [tab.text, checked]);
-
-    /** The last query that ran, so that its own address does not run it again. */
-    const ran = useRef("");
+    /** The address that this view has written, which is no link to follow. */
+    const own = useRef("");
+    const showInAddress = (shown: Tab, options: Partial<QueryPlace> = {}) => {
+        const next = { ...placeOf(graph, shown, checks[shown.id]?.parameters ?? []), base, show, ...options };
+        own.current = address(next);
+        rename(next);
+    };
+    const changeTabs = (next: (tabs: Tabs) => Tabs) => {
+        const after = next(tabs);
+        change(() => after);
+        showInAddress(openTab(after));
+    };
+    const onlyReads = checked?.text === tab.text && !checked.writes && checked.problems.length === 0;
     const runNow = () => {
-        // starting again would repeat the writes that have committed
-        if (
-            tab.text.trim() !== "" &&
-            !results.some((each) => each.running && (results.length > 1 || checked?.writes))
-        ) {
-            ran.current = keyOf(at, tab.text);
-            rename({ view: "query", graph, base, at, show, text: tab.text });
-            start({ cypher: tab.text, at, parameters: parameterValues(tab, parameters) });
+        if (tab.text.trim() !== "" && !runner.isWriting) {
+            showInAddress(tab);
+            start({ cypher: tab.text, at, parameters: parameterValues(typed), readOnly: onlyReads });
         }
     };
     /** Continues with the refused statement, since those before it may have committed. */
     const repeat = (branch: string) => {
         const rest = results.slice(results.indexOf(result!)).map((each) => each.query.cypher);
         update({ branch, moment: undefined });
-        ran.current = keyOf(branch, tab.text);
-        rename({ view: "query", graph, base, at: branch, show, text: tab.text });
+        showInAddress({ ...tab, branch, moment: undefined });
         start({ ...result!.query, cypher: rest.join("\n;\n"), at: branch });
     };
-    /** Shows the same query at another commit, if it only reads. */
-    const travel = (moment: string | undefined) => {
-        const next = moment ?? tab.branch;
-        update({ moment });
+    /** Moves the tab to another version. A query that only reads runs there; another one's result goes. */
+    const travel = (branch: string, moment: string | undefined) => {
+        update({ branch, moment });
+        showInAddress({ ...tab, branch, moment });
+        if (runner.isWriting) {
+            return;
+        }
         if (result && checked && !checked.writes) {
-            ran.current = keyOf(next, tab.text);
-            rename({ view: "query", graph, base, at: next, show, text: tab.text });
-            start({ cypher: tab.text, at: next, readOnly: true, parameters: parameterValues(tab, parameters) });
+            start({ cypher: tab.text, at: moment ?? branch, readOnly: true, parameters: parameterValues(typed) });
+        } else {
+            runner.forget(tab.id);
         }
     };
     const setShown = (next: Shown) => {
         setShow(next);
-        rename({ view: "query", graph, base, at, show: next, text: tab.text });
+        showInAddress(tab, { show: next });
     };
     const compare = (next?: string) => {
         setBase(next);
         setShow("graph");
-        rename({ view: "query", graph, base: next, at, text: tab.text });
+        showInAddress(tab, { base: next, show: "graph" });
     };
     const refresh = () =>
         results.length === 1 && checked?.writes === false && start({ ...result!.query, readOnly: true });
-    const checkText = async (text: string): Promise<QueryCheck | null> => {
-        checks.current?.abort();
-        checks.current = new AbortController();
-        if (text.trim() === "") {
-            return null;
+    /** Without an answer there are no marks; to run the query reports the reason. */
+    const checkTab = async (shown: Tab, signal: AbortSignal): Promise<QueryCheck | null> => {
+        const found = await check(graph, shown.text, viewOf(shown), signal).catch(() => null);
+        if (found) {
+            setChecks((before) => ({ ...before, [shown.id]: { ...found, text: shown.text } }));
         }
-        // without an answer there are no marks; to run the query reports the reason
-        const found = await check(graph, text, at, checks.current.signal).catch(() => null);
-        setChecked((before) => found ?? before);
         return found;
     };
-    // a link shows its result at once, without waiting for the editor, if it cannot change the graph
-    useEffect(() => {
-        const { text, at: linkAt = "main" } = place;
-        if (text === undefined || ran.current === keyOf(linkAt, text)) {
-            return undefined;
+    const checking = useRef<AbortController>(null);
+    const checkText = async (text: string): Promise<QueryCheck | null> => {
+        checking.current?.abort();
+        checking.current = new AbortController();
+        return text.trim() === "" ? null : checkTab({ ...tab, text }, checking.current.signal);
+    };
+
+    /** A link shows its result at once, without waiting for the editor, if it cannot change the graph. */
+    const follow = useEffectEvent(async (signal: AbortSignal) => {
+        const { text, at: linkAt, parameters = {} } = place;
+        if (address(place) === own.current || (text === undefined && (linkAt ?? at) === at)) {
+            return;
         }
+        own.current = "";
+        setBase(place.base);
+        const after = withLink(tabs, text ?? tab.text, linkAt ?? "main", parameters);
+        const opened = openTab(after);
+        change(() => after);
+        const found = text === undefined ? null : await checkTab(opened, signal);
+        if (found && !found.writes && found.parameters.every((each) => Object.hasOwn(parameters, each))) {
+            const values = parameterValues(typedFor(found.parameters, parameters));
+            start({ cypher: opened.text, at: viewOf(opened), parameters: values, readOnly: true }, opened.id);
+        }
+    });
+    useEffect(() => {
         const control = new AbortController();
-        check(graph, text, linkAt, control.signal).then(
-            (found) => {
-                setChecked(found);
-                if (!found.writes && found.parameters.length === 0) {
-                    ran.current = keyOf(linkAt, text);
-                    start({ cypher: text, at: linkAt, parameters: {}, readOnly: true });
-                }
-            },
-            () => undefined,
-        );
+        void follow(control.signal);
         return () => control.abort();
-    }, [place.text, place.at]);
+    }, [place]);
+    // only when the schema arrives: an emptied editor stays empty
+    const suggest = useEffectEvent(() => {
+        if (schema && tabs.tabs.length === 1 && tab.text === "" && place.text === undefined) {
+            update({ text: example(schema) });
+        }
+    });
+    const hasSchema = schema !== undefined;
+    useEffect(() => suggest(), [hasSchema]);
 
     return (
         <div className="query">
@@ -344,7 +346,7 @@ export default function QueryView({ place }: { place: QueryPlace }) {
                             cypher={tab.text}
                             onBranch={(branch) => update({ branch, moment: undefined })}
                             title={tab.text.trim() === "" ? "" : title(tab.text)}
-                            parameters={parameterValues(tab, parameters)}
+                            parameters={parameterValues(typed)}
                             writes={checked?.writes ?? false}
                         />
                         {results.some((each) => each.running) ? (
@@ -359,14 +361,9 @@ export default function QueryView({ place }: { place: QueryPlace }) {
                     </>
                 }
             >
-                <AtPicker
-                    graph={graph}
-                    branch={tab.branch}
-                    moment={tab.moment}
-                    onChange={(branch, moment) => update({ branch, moment })}
-                />
+                <AtPicker graph={graph} branch={tab.branch} moment={tab.moment} onChange={travel} />
             </Bar>
-            <TabList tabs={tabs} change={change} />
+            <TabList tabs={tabs} change={changeTabs} onClose={runner.forget} />
             <div className="editor-frame">
                 <Suspense fallback={<pre className="editor-text">{tab.text}</pre>}>
                     <Editor
@@ -379,7 +376,11 @@ export default function QueryView({ place }: { place: QueryPlace }) {
                     />
                 </Suspense>
             </div>
-            <Parameters names={parameters} tab={tab} update={update} />
+            <Parameters
+                typed={typed}
+                run={runNow}
+                onChange={(values) => update({ parameters: { ...tab.parameters, ...values } })}
+            />
             {results.length > 1 && <Statements results={results} shown={result} choose={choose} />}
             {result && (
                 <ResultBar
@@ -402,7 +403,7 @@ export default function QueryView({ place }: { place: QueryPlace }) {
             )}
             {result?.header && (
                 <ResultBody
-                    key={result.query.cypher}
+                    key={`${tab.id} ${result.query.cypher}`}
                     base={result.summary?.written ? undefined : base}
                     onCompared={setBaseCommit}
                     refresh={refresh}
@@ -418,7 +419,13 @@ export default function QueryView({ place }: { place: QueryPlace }) {
                     Run the query to see its rows. <kbd>Ctrl ↵</kbd>
                 </p>
             )}
-            <Timeline key={tab.branch} graph={graph} branch={tab.branch} moment={tab.moment} onChange={travel} />
+            <Timeline
+                key={tab.branch}
+                graph={graph}
+                branch={tab.branch}
+                moment={tab.moment}
+                onChange={(moment) => travel(tab.branch, moment)}
+            />
         </div>
     );
 }

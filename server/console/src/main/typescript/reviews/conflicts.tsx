@@ -2,17 +2,18 @@
 import { type ReactNode, useEffect, useState } from "react";
 import { CircleCheck, PenLine, Sigma } from "lucide-react";
 import type { Conflict, ConflictSide, Json, ReviewConflict, Schema } from "hedgerow-client/api";
-import { newKey } from "hedgerow-client/http";
 import { graphPath } from "../base/data";
+import { ValueEditor } from "../base/editor";
 import { plural } from "../base/format";
+import { editable, problem } from "../base/input";
 import { Button, Failure, Time } from "../base/parts";
-import { request } from "../base/request";
 import { differing, hue, text } from "../base/values";
+import { write } from "../base/write";
 import { brief } from "../query/vector";
 import { isSingleKey } from "../overlays";
 import type { Take } from "./data";
-import { isTypable, parsed, parsedLike } from "./input";
-
+import { AuthorNote } from "./edit";
+import { fieldOf, valueFor } from "./input";
 import { Text, escaped } from "./text";
 
 /** Of a whole row, a side lists all changed properties, and others up to this number. */
@@ -27,8 +28,8 @@ const entity = ({ type, keys: [first = "", target, own] }: Conflict): [string, s
 ];
 
 /** The problem without the row that it begins with. */
-const reason = ({ problem, caption, entity: row }: Conflict): string =>
-    problem.startsWith(`${caption ?? row}: `) ? problem.slice(`${caption ?? row}: `.length) : problem;
+const reason = ({ problem: said, caption, entity: row }: Conflict): string =>
+    said.startsWith(`${caption ?? row}: `) ? said.slice(`${caption ?? row}: `.length) : said;
 
 /** The value of a side. For a whole row it is the row, or that it was deleted. */
 function shown(conflict: Conflict, value: Json): ReactNode {
@@ -164,28 +165,26 @@ function OpenConflict({
     const { branches, schema, decide } = options;
     const { conflict, resolution } = item;
     const [take, setTake] = useState<Take | "value" | null>(resolution?.take ?? null);
-    const [typed, setTyped] = useState(resolution?.take === "value" ? text(resolution.value) : "");
+    const present = conflict.ours.value ?? conflict.theirs.value;
+    const field = schema && fieldOf(schema, conflict.type, conflict.property, present);
+    const [typed, setTyped] = useState(
+        resolution?.take === "value" ? editable(field?.type ?? "", resolution.value) : "",
+    );
     const [error, setError] = useState<Error | null>(null);
     const [busy, setBusy] = useState(false);
     const [type, key] = entity(conflict);
     const rivals = options.isMemory && isRivalry(conflict);
 
+    const isReady =
+        take !== null && !busy && !options.refusal && (take !== "value" || (field && !problem(field, typed)));
     const resolve = async () => {
-        if (take === null || busy || options.refusal) {
+        if (!isReady) {
             return;
         }
         setBusy(true);
+        setError(null);
         try {
-            await decide(
-                item,
-                take !== "value"
-                    ? { take }
-                    : {
-                          value: schema?.open
-                              ? parsedLike(conflict.ours.value ?? conflict.theirs.value, typed)
-                              : parsed(schema, type, conflict.property, typed),
-                      },
-            );
+            await decide(item, take === "value" ? { value: valueFor(schema!, field!, typed) } : { take });
             next?.();
         } catch (failure) {
             setError(failure as Error);
@@ -200,20 +199,19 @@ function OpenConflict({
             }
             const side = SIDES[Number(event.key) - 1];
             const onButton = event.target instanceof HTMLElement && event.target.closest("button, a");
+            // a click leaves the focus on the side that it has chosen
+            const onChoice = onButton && onButton.matches(".conflict [aria-pressed=true]");
             if (side && conflict.choices.includes(side)) {
                 setTake(side);
             } else if (event.key === "n") {
                 next();
-            } else if (event.key === "Enter" && !onButton) {
+            } else if (event.key === "Enter" && (!onButton || onChoice)) {
                 void resolve();
             }
         };
         window.addEventListener("keydown", press);
         return () => window.removeEventListener("keydown", press);
     });
-    const takesValue =
-        conflict.choices.includes("value") &&
-        (!schema?.open || isTypable(conflict.ours.value ?? conflict.theirs.value));
     const result = take === "value" ? typed : take === "sum" ? SUM : take && outcome(conflict, conflict[take].value);
     return (
         <div className={next ? "conflict" : "conflict waiting"} aria-label={`Conflict ${conflict.id}`} role="group">
@@ -262,14 +260,18 @@ function OpenConflict({
                 ))}
             </div>
             <footer>
-                {take === "value" ? (
-                    <input
-                        aria-label="Other value"
-                        autoFocus
-                        value={typed}
-                        onChange={(event) => setTyped(event.target.value)}
-                        onKeyDown={(event) => event.key === "Enter" && void resolve()}
-                    />
+                {take === "value" && field ? (
+                    <span className="correction">
+                        <ValueEditor
+                            label="Other value"
+                            field={field}
+                            typed={typed}
+                            autoFocus
+                            onChange={setTyped}
+                            onKey={(event) => event.key === "Enter" && void resolve()}
+                        />
+                        {options.onCommitted && <AuthorNote />}
+                    </span>
                 ) : (
                     <span className="muted ellipsis">
                         {rivals ? (
@@ -285,23 +287,17 @@ function OpenConflict({
                 )}
                 <span className="space" />
                 {conflict.choices.includes("sum") && (
-                    <Button small onClick={() => setTake("sum")}>
+                    <Button small aria-pressed={take === "sum"} onClick={() => setTake("sum")}>
                         <Sigma /> Sum
                     </Button>
                 )}
-                {takesValue && (
+                {conflict.choices.includes("value") && field && (
                     <Button small onClick={() => setTake("value")}>
                         <PenLine /> Other value
                     </Button>
                 )}
                 {conflict.kind === "id-collision" && <Unify {...options} label="Keep both" />}
-                <Button
-                    small
-                    primary
-                    title={options.refusal}
-                    disabled={take === null || busy || !!options.refusal}
-                    onClick={() => void resolve()}
-                >
+                <Button small primary title={options.refusal} disabled={!isReady} onClick={() => void resolve()}>
                     Resolve <kbd>↵</kbd>
                 </Button>
             </footer>
@@ -316,10 +312,7 @@ function Unify({ graph, branches, onCommitted, label }: ConflictOptions & { labe
     const [busy, setBusy] = useState(false);
     const unify = () => {
         setBusy(true);
-        request("POST", `${graphPath(graph)}/merge/unify`, {
-            key: newKey(),
-            body: { from: branches.from, into: branches.into },
-        })
+        write("POST", `${graphPath(graph)}/merge/unify`, { from: branches.from, into: branches.into })
             .then(onCommitted, setError)
             .finally(() => setBusy(false));
     };

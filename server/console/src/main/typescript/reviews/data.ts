@@ -160,7 +160,7 @@ export function useComparisons(graph: string, { id, into, effect }: Review, vers
                 ...(error ? { error } : {}),
             });
         const read = async () => {
-            const response = await send("POST", `${graphPath(graph)}/compare?values=typed&numbers=safe`, {
+            const response = await send("POST", `${graphPath(graph)}/compare?values=typed`, {
                 body: { to: { review: id } },
                 accept: "application/x-ndjson",
                 signal: control.signal,

@@ -1,48 +1,39 @@
 /** Corrects a value in place, as a commit on the branch. */
 import { type ReactNode, useState } from "react";
 import { PenLine } from "lucide-react";
-import type { Change, Json, NodeType, Schema } from "hedgerow-client/api";
-import { newKey } from "hedgerow-client/http";
-import { graphPath } from "../base/data";
-import { Button, Failure } from "../base/parts";
-import { request } from "../base/request";
-import { text } from "../base/values";
-import { parsed, parsedLike } from "./input";
+import type { Change, Json, Schema } from "hedgerow-client/api";
+import { useAction } from "../base/action";
+import { graphPath, useCaller } from "../base/data";
+import { ValueEditor } from "../base/editor";
+import { editable, problem } from "../base/input";
+import { Button } from "../base/parts";
+import { plain } from "../base/values";
+import { write } from "../base/write";
+import { fieldOf, valueFor } from "./input";
 
 /** The row that gives a property another value. */
 function correction(schema: Schema, change: Change, property: string, value: Json): Record<string, Json> {
-    if (change.edge) {
-        return {
-            op: "merge",
-            edge: change.edge,
-            from: change.from ?? null,
-            to: change.to ?? null,
-            data: { [property]: value },
-        };
-    }
-    const type: NodeType | undefined = schema.nodes.find((each) => each.name === change.type);
-    const parts = type?.key.length === 1 ? [change.key ?? null] : (change.key as Json[]);
-    const key = Object.fromEntries((type?.key ?? []).map((name, index) => [name, parts[index] ?? null]));
-    return { op: "merge", type: change.type!, data: { ...key, [property]: value } };
+    const type = [...schema.nodes, ...schema.edges].find((each) => each.name === (change.edge ?? change.type));
+    const key = Object.fromEntries((type?.key ?? []).map((name) => [name, plain(change.data?.[name])]));
+    const row = { op: "update", data: { ...key, [property]: value } };
+    return change.edge
+        ? { ...row, edge: change.edge, from: plain(change.from), to: plain(change.to) }
+        : { ...row, type: change.type! };
 }
-
-/** The functions that make a tagged value of its text. */
-const CONSTRUCTORS: Record<string, string> = {
-    $integer: "CASE WHEN e[$property] IS :: FLOAT NOT NULL THEN toFloat($value) ELSE toInteger($value) END",
-    $float: "toFloat($value)",
-    ...Object.fromEntries(
-        ["date", "time", "localtime", "datetime", "localdatetime"].map((name) => [`$${name}`, `${name}($value)`]),
-    ),
-};
 
 /** The same in an open graph, whose rows cannot change a single property. */
-function assignment(change: Change, property: string, value: Json) {
-    const tag = Object.keys(CONSTRUCTORS).find((each) => typeof value === "object" && value !== null && each in value);
-    return {
-        cypher: `MATCH ${change.edge ? "()-[e]->()" : "(e)"} WHERE elementId(e) = $id SET e[$property] = ${tag ? CONSTRUCTORS[tag] : "$value"}`,
-        parameters: { id: change.key ?? null, property, value: tag ? text(value) : value },
-    };
-}
+const assignment = (change: Change, property: string, value: Json) => ({
+    cypher:
+        `OPTIONAL MATCH ${change.edge ? "()-[e]->()" : "(e)"} WHERE elementId(e) = $id ` +
+        "CALL apoc.util.validate(e IS NULL, 'the branch no longer has this row', []) SET e[$property] = $value",
+    parameters: { id: change.key ?? null, property, value },
+});
+
+/** Who types a value becomes an author. Only users approve, so a token need not know. */
+export const AuthorNote = () =>
+    useCaller().data?.user !== undefined && (
+        <small className="muted">Your own value makes you an author, who cannot approve this review.</small>
+    );
 
 interface EditOptions {
     graph: string;
@@ -56,58 +47,61 @@ interface EditOptions {
 
 export function EditableValue({ graph, branch, schema, change, property, onCommitted, children }: EditOptions) {
     const value = change.data?.[property] ?? null;
-    const [typed, setTyped] = useState<string | null>(null);
-    const [error, setError] = useState<Error | null>(null);
-    if (typed === null) {
+    const field = fieldOf(schema, change.edge ?? change.type!, property, value ?? change.before?.[property] ?? null);
+    const [editing, setEditing] = useState<{ seen: string; typed: string } | null>(null);
+    const action = useAction();
+    if (!field) {
+        return children;
+    }
+    const now = editable(field.type, value);
+    if (!editing) {
         return (
             <button
                 type="button"
                 className="editable"
                 title={`Change this value on ${branch}`}
-                onClick={() => setTyped(value === null ? "" : text(value))}
+                onClick={() => setEditing({ seen: now, typed: now })}
             >
                 {children}
                 <PenLine aria-label="Edit" />
             </button>
         );
     }
+    const { seen, typed } = editing;
+    const canSave = !action.busy && problem(field, typed) === undefined;
     const save = async () => {
-        const next = schema.open
-            ? parsedLike(value ?? change.before?.[property], typed)
-            : parsed(schema, change.edge ?? change.type ?? "", property, typed);
+        const next = valueFor(schema, field, typed);
         const message = `Review: ${property} of ${change.view.subject}`;
-        try {
-            await request("POST", `${graphPath(graph)}/${schema.open ? "query" : "mutate"}`, {
-                key: newKey(),
-                body: schema.open
-                    ? { at: branch, message, ...assignment(change, property, next) }
-                    : { on: branch, message, ops: [correction(schema, change, property, next)] },
-            });
-            setTyped(null);
-            onCommitted();
-        } catch (failure) {
-            setError(failure as Error);
-        }
+        await write(
+            "POST",
+            `${graphPath(graph)}/${schema.open ? "query?values=typed" : "mutate"}`,
+            schema.open
+                ? { at: branch, message, ...assignment(change, property, next) }
+                : { on: branch, message, ops: [correction(schema, change, property, next)] },
+        );
+        // what was typed meanwhile stays
+        setEditing((latest) => (latest?.typed === typed ? null : latest && { ...latest, seen: typed }));
+        onCommitted();
     };
+    const submit = () => (typed === now ? setEditing(null) : canSave && void action.run(save));
     return (
-        <>
-            <input
-                aria-label={`${property} on ${branch}`}
+        <span className="correction">
+            <ValueEditor
+                label={`${property} on ${branch}`}
+                field={field}
+                typed={typed}
                 autoFocus
-                value={typed}
-                onChange={(event) => setTyped(event.target.value)}
-                onKeyDown={(event) => {
-                    if (event.key === "Enter") {
-                        void save();
-                    } else if (event.key === "Escape") {
-                        setTyped(null);
-                    }
-                }}
+                onChange={(next) => setEditing({ seen, typed: next })}
+                onKey={({ key }) => (key === "Enter" ? submit() : key === "Escape" && setEditing(null))}
             />
-            <Button small onClick={() => void save()}>
+            <Button small disabled={!canSave} onClick={submit}>
                 Save <kbd>Enter</kbd>
             </Button>
-            {error && <Failure error={error} />}
-        </>
+            {now !== seen && !action.busy && (
+                <small className="changed">Others have changed this value meanwhile, to {now || "no value"}.</small>
+            )}
+            <AuthorNote />
+            {action.status}
+        </span>
     );
 }

@@ -33,7 +33,7 @@ async function compare(
     parameters: Record<string, Json>,
     signal: AbortSignal,
 ): Promise<Comparison | undefined> {
-    const response = await send("POST", `${graphPath(graph)}/compare?values=typed&numbers=safe`, {
+    const response = await send("POST", `${graphPath(graph)}/compare?values=typed`, {
         body: { to: { review }, cypher, parameters, limit: ROWS_MAX },
         accept: "application/x-ndjson",
         signal,
@@ -67,20 +67,19 @@ function byKeys(schema: Schema, keys: Map<string, Json[]>, then: string) {
             parameters[`keys${index}`] = values.map((id) => `${type}[${keyText(id)}]`);
             return [`MATCH (n:${name(type)}) WHERE elementId(n) IN $keys${index} ${then}`];
         }
-        // a 64-bit integer can be a string here
-        const isPlain =
-            !/"-?\d{16,19}"/.test(JSON.stringify(values)) &&
-            known.key.every((key) => PLAIN_KEY.test(known.properties.find((each) => each.name === key)?.type ?? ""));
+        const isPlain = known.key.every((key) =>
+            PLAIN_KEY.test(known.properties.find((each) => each.name === key)?.type ?? ""),
+        );
         const part = (key: string) => (isPlain ? `n.${name(key)}` : `toString(n.${name(key)})`);
         const composite = known.key.length > 1;
-        parameters[`keys${index}`] = isPlain ? values : (JSON.parse(JSON.stringify(values, asText)) as Json[]);
+        parameters[`keys${index}`] = isPlain ? values : values.map(asText);
         const key = composite ? `[${known.key.map(part).join(", ")}]` : part(known.key[0]!);
         return [`MATCH (n:${name(type)}) WHERE ${key} IN $keys${index} ${then}`];
     });
     return { cypher: parts.join(" UNION ALL "), parameters };
 }
 
-const asText = (_: string, value: unknown) => (typeof value === "number" ? String(value) : value);
+const asText = (key: Json): Json => (Array.isArray(key) ? key.map(asText) : text(key));
 
 /** Collects nodes and relationships. The first state that is known of a row stays. */
 class Collection {

@@ -3,7 +3,7 @@ import type { Branch, Self } from "hedgerow-client/api";
 import { newKey } from "hedgerow-client/http";
 import { branchPath, client, graphPath } from "../base/data";
 import { go } from "../base/place";
-import { write } from "../base/write";
+import { OutcomeUnknown, write } from "../base/write";
 import { reviewPath } from "./data";
 
 /** Whether the caller changes the branch only by reviews. */
@@ -35,9 +35,15 @@ export async function propose(
     try {
         await change(from);
     } catch (failure) {
-        await write("DELETE", branchPath(graph, from));
+        if (!(failure instanceof OutcomeUnknown)) {
+            await write("DELETE", branchPath(graph, from));
+        }
         throw failure;
     }
+    await openReview(graph, from, into, message);
+}
+
+export async function openReview(graph: string, from: string, into: string, message: string): Promise<void> {
     const { id } = await write<{ id: string }>("POST", reviewPath(graph), { from, into, message });
     go({ view: "review", graph, id });
 }

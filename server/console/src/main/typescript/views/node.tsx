@@ -1,13 +1,14 @@
 /** The page of one node. */
 import { useQuery } from "@tanstack/react-query";
 import type { Blame, Schema } from "hedgerow-client/api";
-import { get, graphPath, useSchema, useNode } from "../base/data";
-import { CopyButton, Link, Loaded, Placeholder, TypeName } from "../base/parts";
-import type { Place } from "../base/place";
+import { get, graphPath, useSchema } from "../base/data";
+import { Chip, CopyButton, Link, Loaded, Placeholder, TypeName } from "../base/parts";
+import { type Place, isDotSegment } from "../base/place";
 import { type NodeCell, caption, cell, hue, keyText } from "../base/values";
 import { Page } from "../frame";
+import { revision } from "../query/at";
 import { EntityHistory, Labels, type Neighbours, Properties, neighbourQuery, useNeighbours } from "../query/details";
-import { ask } from "../query/run";
+import { ask, read } from "../query/run";
 import { brief } from "../query/vector";
 
 type NodePlace = Extract<Place, { view: "node" }>;
@@ -20,12 +21,14 @@ const SHOWN = 3;
 /** The nodes at the other end of relationships of one kind. */
 function Others({
     graph,
+    at,
     commit,
     node,
     kind,
     schema,
 }: {
     graph: string;
+    at: string;
     commit: string;
     node: NodeCell;
     kind: Neighbours;
@@ -50,7 +53,13 @@ function Others({
                                     key={index}
                                     className="list-row"
                                     data-row
-                                    to={{ view: "node", graph, type: found.node.type, key: keyText(found.node.key) }}
+                                    to={{
+                                        view: "node",
+                                        graph,
+                                        type: found.node.type,
+                                        key: keyText(found.node.key),
+                                        at,
+                                    }}
                                 >
                                     <TypeName hue={hue(schema, found.node.type)}>
                                         <span className="ellipsis">{caption(found.node)}</span>
@@ -79,11 +88,13 @@ const arrow = ({ edge, outgoing }: Neighbours): string => (outgoing ? `${edge} â
 
 function NodeRelationships({
     graph,
+    at,
     commit,
     node,
     schema,
 }: {
     graph: string;
+    at: string;
     commit: string;
     node: NodeCell;
     schema: Schema;
@@ -105,9 +116,9 @@ function NodeRelationships({
                                 <h3>
                                     <span className="edge">{arrow(kind)}</span>
                                     <TypeName hue={hue(schema, kind.type)}>{kind.type}</TypeName>
-                                    <Link to={{ view: "query", graph, text: literal }}>all {kind.number}</Link>
+                                    <Link to={{ view: "query", graph, at, text: literal }}>all {kind.number}</Link>
                                 </h3>
-                                <Others graph={graph} commit={commit} node={node} kind={kind} schema={schema} />
+                                <Others graph={graph} at={at} commit={commit} node={node} kind={kind} schema={schema} />
                             </section>
                         );
                     })
@@ -117,16 +128,43 @@ function NodeRelationships({
     );
 }
 
+/** The node of a page. A query reads one whose key cannot be part of an address. */
+async function readNode({ graph, type, key, at = "main" }: NodePlace, signal: AbortSignal) {
+    if (isDotSegment(key)) {
+        const parameters = { id: `${type}[${key}]` };
+        const { commit, rows } = await read(graph, "MATCH (n) WHERE elementId(n) = $id RETURN n", {
+            at,
+            parameters,
+            signal,
+        });
+        const found = cell(rows[0]?.[0]);
+        if (found.kind !== "node") {
+            throw new Error(`There is no ${parameters.id} in ${graph}@${at}`);
+        }
+        return { commit, node: found.node };
+    }
+    const path = `${graphPath(graph)}/nodes/${encodeURIComponent(type)}/${encodeURIComponent(key)}`;
+    const { commit, node, name, elementId } = await get<{ commit: string; node: NodeCell } & NodeCell>(
+        `${path}?${new URLSearchParams({ at })}`,
+        signal,
+    );
+    return { commit, node: { ...node, name, elementId } };
+}
+
 export default function NodeView({ place }: { place: NodePlace }) {
     const { graph, type, key, at = "main" } = place;
     const schema = useSchema(graph, at).data;
-    const found = useNode(place.graph, place.type, place.key, place.at ?? "main");
-    const read = found.data?.commit ?? "";
+    const found = useQuery({
+        queryKey: ["node", graph, type, key, at],
+        queryFn: ({ signal }) => readNode(place, signal),
+        placeholderData: undefined,
+    });
+    const shown = found.data?.commit ?? "";
     const blame = useQuery({
-        queryKey: ["blame", graph, read, type, key],
+        queryKey: ["blame", graph, shown, type, key],
         queryFn: ({ signal }) =>
-            get<Blame>(`${graphPath(graph)}/blame?${new URLSearchParams({ type, key, at: read })}`, signal),
-        enabled: read !== "",
+            get<Blame>(`${graphPath(graph)}/blame?${new URLSearchParams({ type, key, at: shown })}`, signal),
+        enabled: shown !== "",
         placeholderData: undefined,
     });
     const title = found.data ? caption(found.data.node) : key;
@@ -137,6 +175,9 @@ export default function NodeView({ place }: { place: NodePlace }) {
                 <>
                     <Labels node={{ ...found.data?.node, type }} schema={schema} />
                     <span className="mono muted">{key}</span>
+                    <Chip tone={at === "main" ? "plain" : "info"} title="The version that this page shows">
+                        {revision(at)}
+                    </Chip>
                 </>
             }
             actions={
@@ -157,7 +198,7 @@ export default function NodeView({ place }: { place: NodePlace }) {
                         <div>
                             <h2>Relationships</h2>
                             {schema ? (
-                                <NodeRelationships graph={graph} commit={commit} node={node} schema={schema} />
+                                <NodeRelationships graph={graph} at={at} commit={commit} node={node} schema={schema} />
                             ) : (
                                 <Placeholder />
                             )}

@@ -122,6 +122,10 @@ final class ConsoleTest {
     private String run(String script, Path distribution, String... lastStep) throws IOException {
         ProcessBuilder browser = browser(script);
         browser.command().addAll(List.of(lastStep));
+        return run(browser, distribution);
+    }
+
+    private String run(ProcessBuilder browser, Path distribution) throws IOException {
         try (var server =
                 new PackagedServer(distribution, folder.resolve("data"), Environment.system())) {
             server.start();
@@ -157,6 +161,20 @@ final class ConsoleTest {
             server.start();
             assertThat(run(browser, List.of(server))).endsWith(PASSED);
         }
+    }
+
+    @Test
+    @SystemTier
+    void valuesAndEditsOutlastOtherWritersAndLostAnswers() throws IOException {
+        assertThat(run("writers.js", PackagedServer.distribution())).endsWith(PASSED);
+    }
+
+    @Test
+    @LongTier
+    void tourWorksInFirefox() throws IOException {
+        ProcessBuilder browser = browser("firefox.js");
+        browser.environment().put("FIREFOX", program("firefox-esr", "firefox").toString());
+        assertThat(run(browser, PackagedServer.distribution())).endsWith(PASSED);
     }
 
     @Test
