@@ -367,21 +367,30 @@ await step("the search finds any word in any type, once, and opens any key", asy
 await step("an import keeps its digits, and its files stay with their graph", async () => {
     const drop = async (rows) => {
         await button(/Import files|Choose files/).waitFor();
-        const file = { name: "till.csv", mimeType: "text/csv", buffer: Buffer.from(`id,sum,day\n${rows}\n`) };
+        const file = {
+            name: "till.csv",
+            mimeType: "text/csv",
+            buffer: Buffer.from(`id,sum,day,at\n${rows},2026-07-01 09:05:00\n`),
+        };
         await page.locator("input[type=file]").setInputFiles(file);
     };
     await page.goto(link("/?import"));
     await drop("1,9007199254740995,01/02/2026");
-    await page.getByLabel("Date pattern of day").fill("dd/MM/yyyy");
+    const assumed = page.getByText(/times without a zone, which are read as UTC$/);
+    await assumed.waitFor();
+    await page.getByText("Import options").click();
+    await page.getByLabel("Time zone of till.csv").selectOption("Europe/Berlin");
+    await assumed.waitFor({ state: "detached" });
+    await page.getByLabel("Date patterns of till.csv").fill("day=dd/MM/yyyy");
     await page.keyboard.press("Enter");
-    await page.getByLabel("Date pattern of day").waitFor({ state: "detached" });
+    await page.getByText("day has dates that can begin").waitFor({ state: "detached" });
     await page.getByLabel("Name of the graph").fill("my till");
     await page.getByText("The name must be a letter").waitFor();
     await page.getByLabel("Name of the graph").fill("till");
     await button(/^Load 1 row/).click();
     await editor.waitFor();
-    const set = "MATCH (t) SET t.sum = 9223372036854775806 RETURN toString(t.day)";
-    assert.deepEqual((await api("POST", "/v1/graphs/till/query", { cypher: set })).rows, [["2026-02-01"]]);
+    const set = "MATCH (t) SET t.sum = 9223372036854775806 RETURN toString(t.day), t.at.hour";
+    assert.deepEqual((await api("POST", "/v1/graphs/till/query", { cypher: set })).rows, [["2026-02-01", 7]]);
     await page.getByRole("link", { name: "Overview" }).click();
     await drop("1,9007199254750001,01/02/2026");
     const values = page.locator(".side-value");

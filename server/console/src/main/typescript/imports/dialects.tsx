@@ -3,7 +3,15 @@ import type { ReactNode } from "react";
 import type { FileChoice } from "hedgerow-client/api";
 
 type Setting =
-    "encoding" | "separator" | "header" | "skipLines" | "skipTotals" | "dateOrder" | "skipBadRows" | "padShortRows";
+    | "encoding"
+    | "separator"
+    | "header"
+    | "skipLines"
+    | "skipTotals"
+    | "dateOrder"
+    | "timeZone"
+    | "skipBadRows"
+    | "padShortRows";
 
 /** The first option of each sends nothing, so the choice of an earlier import applies. */
 const SETTINGS: { name: Setting; label: string; onlyCsv?: true; options: [string, (string | boolean | number)?][] }[] =
@@ -58,6 +66,17 @@ const SETTINGS: { name: Setting; label: string; onlyCsv?: true; options: [string
             label: "Dates",
             options: [["Detect dates"], ["Day first", "dmy"], ["Month first", "mdy"]],
         },
+        {
+            name: "timeZone",
+            label: "Time zone",
+            options: [
+                ["Default time zone"],
+                ...[...new Set(["UTC", ...Intl.supportedValuesOf("timeZone")])].map((each): [string, string] => [
+                    each,
+                    each,
+                ]),
+            ],
+        },
         { name: "skipBadRows", label: "Bad rows", options: [["Stop at bad rows"], ["Skip bad rows", true]] },
         {
             name: "padShortRows",
@@ -73,7 +92,17 @@ const isCsv = (file: string): boolean => !/\.(jsonl|ndjson|json|parquet|pq|graph
 export const withDialect = (table: FileChoice, file: FileChoice | undefined): FileChoice => ({
     ...table,
     ...Object.fromEntries(SETTINGS.map(({ name }) => [name, file?.[name]])),
+    dateFormats: file?.dateFormats,
 });
+
+/** The patterns in a text such as `born=d/M/yy; paid=excel`. A pattern can have commas. */
+const patterns = (text: string): Record<string, string> =>
+    Object.fromEntries(
+        text
+            .split(";")
+            .filter((each) => each.trim() !== "")
+            .map((each) => [...each.split(/=(.*)/), ""].slice(0, 2).map((part) => part.trim())),
+    );
 
 export function Dialects({
     files,
@@ -110,6 +139,19 @@ export function Dialects({
                             ))}
                         </select>
                     ))}
+                    <input
+                        aria-label={`Date patterns of ${file}`}
+                        placeholder="Dates: column=d/M/yy; …"
+                        title="A pattern for each column, or excel for Excel's serial numbers"
+                        spellCheck={false}
+                        onKeyDown={(event) => event.key === "Enter" && event.currentTarget.blur()}
+                        onBlur={({ target }) => {
+                            const dateFormats = patterns(target.value);
+                            if (JSON.stringify(dateFormats) !== JSON.stringify(choices[file]?.dateFormats ?? {})) {
+                                choose(file, { ...choices[file], dateFormats });
+                            }
+                        }}
+                    />
                 </p>
             ))}
             {children}

@@ -114,15 +114,6 @@ function accepted({ table, column, type }: RowProblem, { files }: Choices): Deci
     };
 }
 
-/** Reads the dates of a column by a pattern, in all files of its table. */
-function patterned({ table, column }: RowProblem, { files }: Choices, pattern: string): Partial<Choices> {
-    const chosen = table.split(", ").map((file) => {
-        const { [column]: _, ...others } = files[file]?.dateFormats ?? {};
-        return [file, { ...files[file], dateFormats: { ...others, ...(pattern && { [column]: pattern }) } }] as const;
-    });
-    return { files: { ...files, ...Object.fromEntries(chosen) } };
-}
-
 export function Problems({
     problems,
     choices,
@@ -154,16 +145,6 @@ export function Problems({
                                 {repeats && repeated ? `Of these, the ${repeated.toLowerCase()} row counts.` : result}
                             </span>
                         </p>
-                        {/^(ODD|UNCLEAR)_DATE$/.test(problem.kind) && (
-                            <input
-                                aria-label={`Date pattern of ${problem.column}`}
-                                placeholder="Pattern, such as d/M/yy"
-                                spellCheck={false}
-                                onKeyDown={({ key, currentTarget }) =>
-                                    key === "Enter" && choose(patterned(problem, choices, currentTarget.value.trim()))
-                                }
-                            />
-                        )}
                         {decision && (
                             <Button small onClick={() => choose(decision.choice)}>
                                 {decision.text}

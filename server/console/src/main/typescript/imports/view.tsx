@@ -328,6 +328,11 @@ function Import({ files, graph }: { files: File[]; graph: string | undefined }) 
                             choose={(choice) => setChoices({ ...choices, ...choice })}
                         />
                     )}
+                    {proposal.notes.map((note) => (
+                        <p key={note} className="changed" role="status">
+                            {note}
+                        </p>
+                    ))}
                     {proposal.graph && <GraphCard graph={proposal.graph} />}
                     {proposal.tables.map((table, index) => (
                         <TableCard

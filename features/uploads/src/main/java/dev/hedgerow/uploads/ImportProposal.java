@@ -1,6 +1,7 @@
 package dev.hedgerow.uploads;
 
 import dev.hedgerow.api.Import;
+import dev.hedgerow.core.route.PlainMessages;
 import dev.hedgerow.imports.ProposedTable;
 import dev.hedgerow.imports.RowProblem;
 import java.util.List;
@@ -32,4 +33,11 @@ public record ImportProposal(
         List<String> queries,
         Map<String, List<Map<String, @Nullable Object>>> samples,
         Optional<Import.ProposedGraph> graph,
-        Map<String, String> captions) {}
+        Map<String, String> captions) {
+    /** The same proposal without the advice in its notes that only a program can follow. */
+    ImportProposal withPlainNotes() {
+        List<String> plain = notes.stream().map(PlainMessages::of).toList();
+        return new ImportProposal(
+                schema, tables, problems, losses, unused, plain, queries, samples, graph, captions);
+    }
+}

@@ -208,17 +208,20 @@ final class ImportResource {
         return Progress.reply(
                 call,
                 "proposal",
-                progress ->
-                        folder.use(() ->
-                                core.queries()
-                                        .admit(
-                                                principal.account(),
-                                                ANALYSIS_MAX,
-                                                account ->
-                                                        account.bind(() ->
-                                                                proposed(
-                                                                        principal, body, labels,
-                                                                        folder, progress)))));
+                progress -> {
+                    ImportProposal proposal =
+                            folder.use(() ->
+                                    core.queries()
+                                            .admit(
+                                                    principal.account(),
+                                                    ANALYSIS_MAX,
+                                                    account ->
+                                                            account.bind(() ->
+                                                                    proposed(
+                                                                            principal, body, labels,
+                                                                            folder, progress))));
+                    return call.isFromConsole() ? proposal.withPlainNotes() : proposal;
+                });
     }
 
     private ImportProposal proposed(

@@ -123,6 +123,11 @@ public final class HttpCall {
         return key;
     }
 
+    /** Whether the request has the header of the console's session. */
+    public boolean isFromConsole() {
+        return header(Call.SESSION_HEADER).isPresent();
+    }
+
     /** Whether the header {@code Accept} contains the media type. */
     public boolean accepts(String type) {
         return header("accept").filter(text -> text.contains(type)).isPresent();

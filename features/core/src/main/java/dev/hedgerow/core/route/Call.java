@@ -35,6 +35,11 @@ public interface Call {
     /** Whether the header {@code Accept} contains the media type. */
     boolean accepts(String mediaType);
 
+    /** Whether the answer is for the console, and so needs {@link PlainMessages}. */
+    default boolean isFromConsole() {
+        return false;
+    }
+
     /** Whether the body has the media type. */
     boolean sends(String mediaType);
 

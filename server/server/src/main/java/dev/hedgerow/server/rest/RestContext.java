@@ -369,6 +369,11 @@ public final class RestContext {
         }
 
         @Override
+        public boolean isFromConsole() {
+            return call.isFromConsole();
+        }
+
+        @Override
         public boolean accepts(String mediaType) {
             return call.accepts(mediaType);
         }
