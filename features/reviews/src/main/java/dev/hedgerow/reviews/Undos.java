@@ -57,25 +57,14 @@ record Undos(Core core, ReviewResource reviews) {
         String id = request.review();
         Graph open = core.authorizer().graph(principal, Privilege.WRITE, ACTION, graph);
         StoredReview review = reviews.find(open, id);
-        CommitTimestamp merge =
-                review.end()
-                        .flatMap(StoredReview.End::commit)
-                        .orElseThrow(() ->
-                                HedgerowException.of(
-                                        Failure.WRONG_STATE,
-                                        "Cannot undo the review %s: it has no merge commit. Only a review that was merged can be undone"
-                                                .formatted(id)));
+        CommitTimestamp merge = mergeOf(review);
         review.requireSameTarget(open, merge);
         List<Commit> last = open.log(new ViewAddress.AtCommit(merge), Optional.empty(), 2);
         Commit merged = last.getFirst();
         Commit previous = last.getLast();
         Schema after = open.schema(merged.schemaVersion());
         List<SchemaStep> steps = Schemas.compare(open.schema(previous.schemaVersion()), after);
-        // Later facts rely on the schema that the first review of a memory has brought.
-        Predicate<SchemaStep> isBuiltIn =
-                step ->
-                        reviews.interpreter().appliesTo(after)
-                                && reviews.interpreter().isBuiltIn(step);
+        Predicate<SchemaStep> isBuiltIn = builtInOf(after);
         boolean schemaStays =
                 steps.stream()
                         .allMatch(
@@ -118,6 +107,22 @@ record Undos(Core core, ReviewResource reviews) {
                 new ReviewResource.OpenRequest(
                         branch, review.into(), Optional.of(title), message, Optional.of(id));
         return reviews.open(principal, graph, undo, call.key());
+    }
+
+    /** Later facts rely on the schema that the first review of a memory has brought. */
+    private Predicate<SchemaStep> builtInOf(Schema schema) {
+        ChangeInterpreter interpreter = reviews.interpreter();
+        return step -> interpreter.appliesTo(schema) && interpreter.isBuiltIn(step);
+    }
+
+    private static CommitTimestamp mergeOf(StoredReview review) {
+        return review.end()
+                .flatMap(StoredReview.End::commit)
+                .orElseThrow(() ->
+                        HedgerowException.of(
+                                Failure.WRONG_STATE,
+                                "Cannot undo the review %s: it has no merge commit. Only a review that was merged can be undone"
+                                        .formatted(review.id())));
     }
 
     /** The newest review that undoes a merged one, and has not ended. */
