@@ -33,7 +33,7 @@ function MissingGraph({ graph, error }: { graph: string; error: Error }) {
             <Failure error={error}>
                 <p>It has been deleted or renamed, or you have no access to it.</p>
             </Failure>
-            <p className="row ways-out">
+            <div className="row ways-out">
                 <Link to={{ view: "graphs" }} className="button">
                     All graphs
                 </Link>
@@ -42,7 +42,7 @@ function MissingGraph({ graph, error }: { graph: string; error: Error }) {
                         Undelete or restore it
                     </Link>
                 )}
-            </p>
+            </div>
         </Page>
     );
 }

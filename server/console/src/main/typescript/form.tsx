@@ -11,12 +11,9 @@ import {
     useId,
     useState,
 } from "react";
-import { useAction } from "./base/action";
+import { STAY, useAction } from "./base/action";
 import { Button, Later } from "./base/parts";
 import { Dialog } from "./dialog";
-
-/** The result of a form that has a further step. */
-export const STAY = Symbol("stay");
 
 export interface FormOptions {
     title: string;
@@ -53,6 +50,7 @@ export function FormDialog({
         const isDone = await run(async () => {
             outcome = await onSubmit(form);
             setResult(isValidElement(outcome) ? outcome : undefined);
+            return outcome;
         });
         if (isDone && outcome !== STAY && !isValidElement(outcome)) {
             onClose();

@@ -426,7 +426,7 @@ await step("only a new fact can be erased, and a fact that has changed again is 
     await page.getByRole("button", { name: "Reject the changes" }).click();
     await entry("Graz").waitFor();
     assert.equal(await page.getByLabel(/Why is it not merged/).inputValue(), "Not true");
-    assert.match(await page.locator(".merge-card .failure").innerText(), /nothing was changed\. Read it again\.$/);
+    assert.match(await page.locator(".merge-card .failure").innerText(), /nothing was undone.*read it again$/);
     await page.getByRole("button", { name: "Cancel" }).click();
 
     await page.getByRole("button", { name: "Merge 154 changes" }).click();

@@ -4,6 +4,9 @@ import { useConnection } from "./connection";
 import { client } from "./data";
 import { Failure } from "./parts";
 
+/** The result of a step that has changed nothing, such as a plan. Its form stays open, and is ready at once. */
+export const STAY = Symbol("stay");
+
 /**
  * Runs one action at a time, and then reads the data again. `run` tells whether it succeeded, and `status` shows why it
  * failed, or that an answer was lost.
@@ -22,14 +25,17 @@ export function useAction(queryKey: string[] = []) {
         isRunning.current = true;
         setBusy(true);
         setError(null);
+        let outcome: unknown;
         try {
-            await work();
+            outcome = await work();
             return true;
         } catch (failure) {
             setError(failure as Error);
             return false;
         } finally {
-            await client.invalidateQueries({ queryKey });
+            if (outcome !== STAY) {
+                await client.invalidateQueries({ queryKey });
+            }
             isRunning.current = false;
             setBusy(false);
         }

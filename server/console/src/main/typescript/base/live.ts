@@ -68,6 +68,10 @@ export function listen(client: QueryClient): void {
                     predicate: ({ queryKey: [name] }) => name === "graph" || name === "operations",
                 });
             }
+            // a commit between the page's first read and the start of the stream has no event
+            if (!live && data.live && shownGraph) {
+                void changed({ event: "branch", data: { graph: shownGraph } }, client);
+            }
             live = data.live;
         } else {
             void changed(data, client);

@@ -130,13 +130,13 @@ function Backups({ graph, exists }: { graph: string; exists: boolean }) {
                     ) : (
                         <DataTable
                             label="Backups"
-                            head={["State as of", "Backup", ""]}
+                            head={["State as of", "", "Backup"]}
                             rows={backups.map((each) => ({
                                 key: each.id,
                                 cells: [
                                     moment(each.at),
-                                    <code>{each.id}</code>,
                                     <Restore graph={graph} exists={exists} backup={each} />,
+                                    <code>{each.id}</code>,
                                 ],
                             }))}
                         />

@@ -9,12 +9,13 @@ import type {
     Review,
     ReviewEntry,
 } from "hedgerow-client/api";
+import { STAY } from "../base/action";
 import { count, plural } from "../base/format";
 import { Button, Failure } from "../base/parts";
 import { request } from "../base/request";
 import { write } from "../base/write";
 import { Dialog } from "../dialog";
-import { Field, FormDialog, STAY } from "../form";
+import { Field, FormDialog } from "../form";
 import { ColumnSummaries } from "./columns";
 import { CHANGES, type Seen, changesPath, isStale, reviewPath, useGroupRows } from "./data";
 import { Entries, EntryTexts } from "./entries";

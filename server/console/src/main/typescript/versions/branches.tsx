@@ -91,7 +91,7 @@ function BranchDetails({ graph, entry, listed, branches, reviews }: BranchOption
                     </select>
                 </label>
             )}
-            {other && <Difference key={other} graph={graph} from={other} to={name} diverged />}
+            {other && <Difference key={`${other} ${branch.commit}`} graph={graph} from={other} to={name} diverged />}
         </div>
     );
 }

@@ -1,13 +1,14 @@
 /** Changes the schema of a branch, after its plan. */
 import { useState } from "react";
 import type { Schema, SchemaPlan } from "hedgerow-client/api";
+import { STAY } from "../base/action";
 import { graphPath, useMay } from "../base/data";
 import { count } from "../base/format";
 import { Chip } from "../base/parts";
 import { go } from "../base/place";
 import { request } from "../base/request";
 import { write } from "../base/write";
-import { DialogButton, FormDialog, STAY } from "../form";
+import { DialogButton, FormDialog } from "../form";
 
 const TONES = {
     additive: "good",
