@@ -40,6 +40,8 @@ export interface RequestOptions extends Omit<RequestInit, "body"> {
     accept?: string;
     /** Makes a write safe to repeat: a second request with the same key gets the first response. */
     key?: string;
+    /** Parses a problem document, whose conflicts have values of the graph. */
+    parse: (json: string) => unknown;
 }
 
 /** An idempotency key. `randomUUID` is missing on pages without TLS. */
@@ -65,7 +67,11 @@ export async function send(method: string, url: string, options: RequestOptions)
     }
     const response = await received(fetch(url, { ...options, method, headers, body: body as string }), options.signal);
     if (!response.ok) {
-        throw new HedgerowError(response.status, await response.json().catch(() => ({})));
+        const problem = await response
+            .text()
+            .then(options.parse)
+            .catch(() => ({}));
+        throw new HedgerowError(response.status, problem as Partial<Problem>);
     }
     return response;
 }

@@ -194,7 +194,7 @@ export class Exchange {
         const query = Object.entries(call.idIn === "query" ? { ...call.query, id } : (call.query ?? {}));
         const search = `${new URLSearchParams(query.filter(([, value]) => value !== undefined))}`;
         const body = call.idIn === "body" ? { ...(call.body as object), id } : call.body;
-        const options = { headers, body: body === undefined ? body : stringify(body), key: call.idempotencyKey };
+        const options = { headers, body: body === undefined ? body : stringify(body), key: call.idempotencyKey, parse };
         if (call.idIn) {
             this.#running.add(id);
         }
@@ -223,7 +223,7 @@ export class Exchange {
     async #cancel(): Promise<void> {
         const { transport } = this;
         const cancel = async (id: string) => {
-            const options = { headers: await transport.headers(), signal: AbortSignal.timeout(ABORT_MS) };
+            const options = { headers: await transport.headers(), signal: AbortSignal.timeout(ABORT_MS), parse };
             await (await send("DELETE", transport.url + path("running-queries", id), options)).text();
             this.#running.delete(id);
         };

@@ -168,6 +168,7 @@ test("a review merges only the version that was read", async () => {
     await own.query("MATCH (i:Item) SET i.n = 9007199254740993", {}, { at: "b" });
     await own.query("MATCH (i:Item) SET i.n = 2");
     assert.equal((await own.previewMerge("b")).conflicts.length, 1);
+    await assert.rejects(own.merge("b"), ({ conflicts }) => conflicts[0].theirs.value === 9007199254740993n);
     const { id } = await reviews.open("b");
     await reviews.resolve(id, (await reviews.conflicts(id))[0], "theirs");
     assert.deepEqual(await reviews.conflicts(id), []);

@@ -46,6 +46,7 @@ async function cell(of, column) {
 
 async function type(of, column, text, last = "Enter") {
     await (await cell(of, column)).dblclick();
+    await grid.locator("td.editing").waitFor();
     await page.keyboard.press("Control+A");
     await page.keyboard.insertText(text);
     await page.keyboard.press(last);
@@ -221,7 +222,8 @@ await step("cells know their types, and a deletion says what it takes", async ()
     await (await cell(row("Bonn"), "vip")).click();
     await page.keyboard.type("true");
     await page.keyboard.press("Enter");
-    await type(row("Bonn"), "more", `{"n": ${BIG}}`);
+    const more = `{"a":{"$date":"x"},"b":${BIG}${BIG},"c":0.${BIG}${BIG}}`;
+    await type(row("Bonn"), "more", more);
     await type(row("Bonn"), "credit", "9223372036854775808");
     await bar.getByText("1 row to correct first").waitFor();
     await page.keyboard.press("Delete");
@@ -232,7 +234,9 @@ await step("cells know their types, and a deletion says what it takes", async ()
     await button("Discard these values").click();
     await button("Commit to main").click();
     await bar.waitFor({ state: "detached" });
-    assert.deepEqual(await ask("MATCH (c {name: 'Bob'}) RETURN c.vip, toString(c.more.n)"), [[true, BIG]]);
+    assert.deepEqual(await ask("MATCH (c {name: 'Bob'}) RETURN c.vip"), [[true]]);
+    await (await cell(row("Bonn"), "more")).dblclick();
+    assert.equal(await grid.getByRole("textbox", { name: "more", exact: true }).inputValue(), more);
 });
 
 await step(

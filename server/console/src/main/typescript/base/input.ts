@@ -1,7 +1,7 @@
 /** What the user types for a property: its check, and its JSON for a typed or an open graph. */
 import type { Json, Property } from "hedgerow-client/api";
-import { digitsOf, typedJson } from "./json";
-import { cell, plain, text } from "./values";
+import { digitsOf, numeral, typedJson } from "./json";
+import { cell, text } from "./values";
 
 /** A type of the schema language, one of an open graph, or `Any` for a string in a column of several types. */
 export type Field = Pick<Property, "type" | "nullable">;
@@ -126,12 +126,27 @@ export function openValue(type: string, typed: string): Json {
     return type === "Bool" ? typed === "true" : { [tagOf(type)]: typed };
 }
 
+/** A value of the type `Json` as it is stored. It has no tagged values but numbers, so a `$date` in it is the user's. */
+function asStored(value: Json): Json {
+    const found = cell(value);
+    if (value === null || typeof value !== "object") {
+        return value;
+    }
+    if (found.kind === "number") {
+        return numeral(found.text);
+    }
+    const members = Object.entries(found.kind === "map" ? found.members : value);
+    return Array.isArray(value)
+        ? value.map(asStored)
+        : Object.fromEntries(members.map(([name, each]) => [name, asStored(each)]));
+}
+
 /** The text that gives a value again. */
 export function editable(type: string, value: Json | undefined): string {
     if (cell(value).kind === "null") {
         return "";
     }
-    return type === "Json" ? JSON.stringify(plain(value)) : text(value);
+    return type === "Json" ? JSON.stringify(asStored(value!)) : text(value);
 }
 
 /** The types of Cypher that can be typed, with their names in the schema language. */

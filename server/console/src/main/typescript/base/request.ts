@@ -1,11 +1,13 @@
 /** Requests to the server that served the page. They have its session, and update the state of the connection. */
-import { HedgerowError, NoAnswer, type RequestOptions, received } from "hedgerow-client/http";
+import { HedgerowError, NoAnswer, received } from "hedgerow-client/http";
 import * as http from "hedgerow-client/http";
 import { answered, lost, setSignedOut } from "./connection";
 import { parse } from "./json";
 import { sessionHeader } from "./secret";
 
 export { parse };
+
+type RequestOptions = Omit<http.RequestOptions, "parse">;
 
 function failed(path: string, error: unknown): never {
     if (error instanceof NoAnswer) {
@@ -22,7 +24,7 @@ function failed(path: string, error: unknown): never {
 /** Sends a request and returns the response if its status is good. */
 export async function send(method: string, path: string, options: RequestOptions = {}): Promise<Response> {
     const response = await http
-        .send(method, path, { ...options, headers: sessionHeader() })
+        .send(method, path, { ...options, parse, headers: sessionHeader() })
         .catch((error: unknown) => failed(path, error));
     answered();
     return response;

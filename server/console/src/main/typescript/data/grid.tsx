@@ -2,7 +2,7 @@
 import { type KeyboardEvent, useRef, useState } from "react";
 import { ArrowDown, ArrowUp, SquareArrowOutUpRight, Trash2, Undo2 } from "lucide-react";
 import type { EdgeType, Json, Property, Schema } from "hedgerow-client/api";
-import { editable, isNumber, isTypable, problem } from "../base/input";
+import { isNumber, isTypable, problem } from "../base/input";
 import { Link } from "../base/parts";
 import { type NodeCell, caption, keyText } from "../base/values";
 import { Choice, Editor, Shown, type Step } from "./cell";
@@ -21,6 +21,8 @@ export interface ShownRow {
 }
 
 export interface GridActions {
+    /** @param first the key that begins a new value */
+    open: (row: ShownRow, property: Property, first?: string) => void;
     /** Returns whether the value was staged. */
     change: (row: ShownRow, property: Property, typed: string | null) => boolean;
     remove: (row: ShownRow) => void;
@@ -37,6 +39,8 @@ interface Place {
 export interface Editing {
     row: string;
     property: string;
+    /** The text of the stored value, and the text with which the editor opens. */
+    stored: string;
     first: string;
 }
 
@@ -154,12 +158,6 @@ export function Grid({
         row.edit?.theirs?.[property.name] === undefined &&
         (!schema.open || isTypable(propertyIn(row, property).type)) &&
         (row.edit?.op === "insert" || !(keys.includes(property.name) || isEnd(property)));
-    const open = (row: ShownRow, property: Property, first?: string) =>
-        setEditing({
-            row: row.id,
-            property: property.name,
-            first: first ?? row.edit?.typed[property.name] ?? editable(property.type, row.values[property.name]),
-        });
     const press = (event: KeyboardEvent, place: Place) => {
         const step = STEPS[event.key];
         const row = rows[place.row]!;
@@ -175,7 +173,7 @@ export function Grid({
             if (isText || event.key === "Enter" || event.key === "F2") {
                 event.preventDefault();
                 event.stopPropagation();
-                open(row, propertyIn(row, properties[place.column]!), isText ? event.key : undefined);
+                actions.open(row, propertyIn(row, properties[place.column]!), isText ? event.key : undefined);
             }
         }
     };
@@ -205,14 +203,14 @@ export function Grid({
                 className={states.filter(Boolean).join(" ")}
                 onFocus={() => setFocus(place)}
                 onKeyDown={(event) => event.target === event.currentTarget && press(event, place)}
-                onDoubleClick={() => !isEdited && mayEdit(row, property) && open(row, property)}
+                onDoubleClick={() => !isEdited && mayEdit(row, property) && actions.open(row, property)}
             >
                 {isEdited ? (
                     <Editor
                         property={property}
                         first={editing.first}
                         onDone={(result, step) => {
-                            const isOld = edit?.op !== "insert" && result === editable(property.type, row.values[name]);
+                            const isOld = edit?.op !== "insert" && result === editing.stored;
                             if (result !== null && !actions.change(row, property, isOld ? null : result)) {
                                 return false;
                             }

@@ -1,8 +1,10 @@
 /** The rows of a type. The server filters, sorts and pages them. */
 import { useQuery } from "@tanstack/react-query";
 import type { EdgeType, Json, NodeType, Property, Schema } from "hedgerow-client/api";
+import { graphPath } from "../base/data";
 import { openType } from "../base/input";
-import { type EdgeCell, type NodeCell, captionProperty, cell } from "../base/values";
+import { request } from "../base/request";
+import { type EdgeCell, type NodeCell, captionProperty, cell, plain } from "../base/values";
 import { edgePattern, name } from "../query/names";
 import { ask } from "../query/run";
 import { type Condition, condition } from "./filters";
@@ -260,6 +262,20 @@ export async function present(
             return [idOf(type.name, row.key), row];
         }),
     );
+}
+
+/** A `Json` value of a node with all its digits. A query reads its fractions as floats, which an edit would then store. */
+export async function storedJson(
+    graph: string,
+    at: string,
+    type: string,
+    key: Row["key"],
+    property: string,
+): Promise<Json> {
+    const where = Object.fromEntries(Object.entries(key).map(([column, value]) => [column, plain(value)]));
+    const body = { type, where, at };
+    const { rows } = await request<{ rows: NodeCell[] }>("POST", `${graphPath(graph)}/find`, { body });
+    return rows[0]?.properties[property] ?? null;
 }
 
 /** The number of relationships that have one of these nodes as an end. */

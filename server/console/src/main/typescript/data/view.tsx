@@ -2,9 +2,10 @@
 import { useEffect, useRef, useState } from "react";
 import { useMutation } from "@tanstack/react-query";
 import { ChevronLeft, ChevronRight, Plus, Table2 } from "lucide-react";
-import type { Release, Schema } from "hedgerow-client/api";
+import type { Json, Release, Schema } from "hedgerow-client/api";
 import { graphPath, useCaller, useRelease, useSchema } from "../base/data";
 import { count, plural } from "../base/format";
+import { editable } from "../base/input";
 import { Button, Failure, Link, Loaded, TypeName } from "../base/parts";
 import { PickerButton } from "../base/picker";
 import { type Place, go, isMoment, rename } from "../base/place";
@@ -29,6 +30,7 @@ import {
     isEdge,
     keyColumns,
     outgoing,
+    storedJson,
     useRows,
 } from "./rows";
 
@@ -44,6 +46,9 @@ interface View {
     isHead: boolean;
 }
 
+const keyOf = ({ values }: ShownRow, keys: string[]): Row["key"] =>
+    Object.fromEntries(keys.map((each) => [each, values[each] ?? null]));
+
 /** What the grid does with the edits of a branch. */
 function actionsFor(
     graph: string,
@@ -51,12 +56,8 @@ function actionsFor(
     type: string,
     keys: string[],
     onError: (error: Error | null) => void,
-): GridActions & { add: (row: Edit) => void } {
-    const asRow = ({ values, types }: ShownRow): Row => ({
-        key: Object.fromEntries(keys.map((each) => [each, values[each] ?? null])),
-        values,
-        types,
-    });
+): Omit<GridActions, "open"> & { add: (row: Edit) => void } {
+    const asRow = (row: ShownRow): Row => ({ key: keyOf(row, keys), values: row.values, types: row.types });
     const set = (row: { id: string }, edit: Edit | null) => {
         try {
             setEdit(graph, branch, row.id, edit);
@@ -147,6 +148,17 @@ function Rows({ place, schema, type, view }: { place: DataPlace; schema: Schema;
     // a new Airport is an Entity too, if all others are
     const labels = impliedLabels(useLabelSets(schema).data ?? [], type.name);
     const actions = actionsFor(graph, branch, type.name, keys, setRefused);
+    const open: GridActions["open"] = (row, { name, type: valueType }, first) => {
+        const begin = (value: Json | undefined) => {
+            const stored = editable(valueType, value);
+            setEditing({ row: row.id, property: name, stored, first: first ?? row.edit?.typed[name] ?? stored });
+        };
+        if (valueType === "Json" && !isEdge(type) && first === undefined && row.edit?.op !== "insert") {
+            storedJson(graph, view.commit, type.name, keyOf(row, keys), name).then(begin, setRefused);
+        } else {
+            begin(row.values[name]);
+        }
+    };
     const add = () => {
         const row: Edit = { ...newRow(type.name), ...(schema.open ? { types: {}, labels } : {}) };
         actions.add(row);
@@ -193,7 +205,7 @@ function Rows({ place, schema, type, view }: { place: DataPlace; schema: Schema;
                         selection={selection}
                         problems={problems}
                         select={select}
-                        actions={actions}
+                        actions={{ ...actions, open }}
                         editing={editing}
                         setEditing={setEditing}
                     />
