@@ -18,7 +18,7 @@ import {
 } from "lucide-react";
 import type { StoredQuery, Schema } from "hedgerow-client/api";
 import { useStoredQueries, useGraphs, useSchema } from "./base/data";
-import { Button, TypeName } from "./base/parts";
+import { Button, Failure, TypeName } from "./base/parts";
 import { type Choice, Picker } from "./base/picker";
 import { type Place, go } from "./base/place";
 import { setTheme, useTheme } from "./base/theme";
@@ -151,11 +151,14 @@ function Find({
     onClose,
     openKeys,
     openStored,
+    onStay,
 }: {
     place: Place;
     onClose: () => void;
     openKeys: () => void;
     openStored: (stored: Stored) => void;
+    /** Gets the reason why the user could not be signed out. */
+    onStay: (error: Error) => void;
 }) {
     const serverPlaces = useServerPlaces();
     const graph = ("graph" in place && place.graph) || "";
@@ -228,7 +231,7 @@ function Find({
             run: () => setTheme(theme === "dark" ? "light" : "dark"),
         },
         { id: "keys", text: "Show all keys", icon: <Keyboard />, hint: "?", group: "Actions", run: openKeys },
-        { id: "out", text: "Sign out", icon: <LogOut />, group: "Actions", run: () => void signOut() },
+        { id: "out", text: "Sign out", icon: <LogOut />, group: "Actions", run: () => void signOut().catch(onStay) },
     ];
     return (
         <Dialog label="Find or run" className="find-dialog" onClose={onClose}>
@@ -313,6 +316,7 @@ export const isSingleKey = (event: KeyboardEvent): boolean =>
 export function Overlays({ place }: { place: Place }) {
     const [open, setOpen] = useState<"find" | "keys" | null>(null);
     const [stored, setStored] = useState<Stored | null>(null);
+    const [stay, setStay] = useState<Error>();
     useEffect(() => {
         const press = (event: KeyboardEvent) => {
             if ((event.ctrlKey || event.metaKey) && event.key.toLowerCase() === "k") {
@@ -341,9 +345,20 @@ export function Overlays({ place }: { place: Place }) {
     return (
         <>
             {open === "find" && (
-                <Find place={place} onClose={close} openStored={setStored} openKeys={() => setOpen("keys")} />
+                <Find
+                    place={place}
+                    onClose={close}
+                    openStored={setStored}
+                    onStay={setStay}
+                    openKeys={() => setOpen("keys")}
+                />
             )}
             {stored && <RunStored {...stored} onClose={() => setStored(null)} />}
+            {stay && (
+                <Dialog label="Sign out" className="form-dialog" onClose={() => setStay(undefined)}>
+                    <Failure error={stay} place="You are still signed in. " />
+                </Dialog>
+            )}
             {open === "keys" && <Keys onClose={close} />}
         </>
     );

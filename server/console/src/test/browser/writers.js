@@ -370,7 +370,7 @@ await step("the search finds any word in any type, once, and opens any key", asy
 
 await step("an import keeps its digits, and its files stay with their graph", async () => {
     const drop = async (rows) => {
-        await button(/Import files|Choose files/).waitFor();
+        await button(/(Import|Choose|Add) files/).waitFor();
         const file = {
             name: "till.csv",
             mimeType: "text/csv",
@@ -379,6 +379,14 @@ await step("an import keeps its digits, and its files stay with their graph", as
         await page.locator("input[type=file]").setInputFiles(file);
     };
     await page.goto(link("/?import"));
+    await drop("1,2,3,4");
+    assert.doesNotMatch(
+        await page
+            .getByRole("alert")
+            .getByText(/has 5 fields/)
+            .textContent(),
+        /--/,
+    );
     await drop("1,9007199254740995,01/02/2026");
     const assumed = page.getByText(/times without a zone, which are read as UTC$/);
     await assumed.waitFor();

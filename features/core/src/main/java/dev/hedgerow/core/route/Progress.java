@@ -36,7 +36,9 @@ public interface Progress {
             try {
                 events.send(event, work.apply(progress));
             } catch (HedgerowException e) {
-                events.send("problem", Problems.document(e));
+                events.send(
+                        "problem",
+                        Problems.document(call.isFromConsole() ? PlainMessages.of(e) : e));
             }
         });
     }
