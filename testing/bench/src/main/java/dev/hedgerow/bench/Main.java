@@ -9,6 +9,7 @@ import dev.hedgerow.bench.fleet.ManyGraphsBench;
 import dev.hedgerow.bench.ladybug.LadybugBench;
 import dev.hedgerow.bench.ladybug.LibraryBench;
 import dev.hedgerow.bench.ldbc.LdbcBench;
+import dev.hedgerow.bench.served.ServedBench;
 import dev.hedgerow.bench.tables.ScanBench;
 import dev.hedgerow.bench.tables.TableTarget;
 import dev.hedgerow.bench.tables.TablesBench;
@@ -26,9 +27,10 @@ import java.util.Optional;
  * adds another server of the DynamoDB API to the comparison. {@code --ldbc=DIRECTORY} and {@code
  * --lsqb=DIRECTORY} name the official query texts of these benchmarks, {@code --python=PROGRAM} a
  * Python that has LadybugDB or DoltLite, and {@code --only=PATTERN} the queries or workloads.
- * {@code --before=DIRECTORY} is the distribution of another build, and {@code --neo4j=DIRECTORY}
- * that of Neo4j. {@code --scale}, {@code --effort} and {@code --rounds} shorten or lengthen {@code
- * bolt}, the first two {@code trees} and {@code sources}, and the first and the last {@code peers}.
+ * {@code --before=DIRECTORY} is the distribution of another build, {@code --neo4j=DIRECTORY} that
+ * of Neo4j, and {@code --falkordb=DIRECTORY} that of FalkorDB. {@code --scale}, {@code --effort}
+ * and {@code --rounds} shorten or lengthen {@code bolt}, the first two {@code trees} and {@code
+ * sources}, and the first and the last {@code peers} and {@code served}.
  */
 public final class Main {
     private static final String PEER = "--peer=";
@@ -42,6 +44,7 @@ public final class Main {
                     "--only=",
                     "--before=",
                     "--neo4j=",
+                    "--falkordb=",
                     "--scale=",
                     "--effort=",
                     "--rounds=");
@@ -105,6 +108,7 @@ public final class Main {
                         Arrays.stream(args)
                                 .filter(arg -> arg.matches("--(only|scale|effort|rounds)=.*"))
                                 .toList()),
+                served(args),
                 new LibraryBench(option(args, "--python=")),
                 PeersBench.costs(
                         option(args, "--python="),
@@ -129,6 +133,15 @@ public final class Main {
                         factor(args, "--effort=")),
                 new TablesBench(peers),
                 new ScanBench());
+    }
+
+    private static Benchmark served(String[] args) {
+        return new ServedBench(
+                option(args, "--before=").map(Path::of),
+                option(args, "--falkordb=").map(Path::of),
+                option(args, "--only=").orElse(""),
+                factor(args, "--scale="),
+                option(args, "--rounds=").map(Integer::parseInt).orElse(3));
     }
 
     private static void delete(Path folder) throws IOException {
