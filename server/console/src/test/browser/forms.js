@@ -251,7 +251,14 @@ const FORMS = [
         check: async () => assert.equal((await api("GET", "/v1/graphs/old")).counts.Item, 1),
     },
     {
-        before: () => api("DELETE", "/v1/graphs/old"),
+        at: "/g/old",
+        open: "Delete the graph",
+        says: [/old has 1 row on main, and \d+ branches/],
+        submit: "Delete",
+        request: /DELETE .*\/graphs\/gr_\w+$/,
+        check: async () => assert.ok(!(await names("/v1/graphs", "graphs")).includes("old")),
+    },
+    {
         at: "/backups",
         open: "Undelete old",
         fill: { Name: "old" },

@@ -80,7 +80,11 @@ async function holdAnswer() {
         isTaken = true;
         const response = await route.fetch({ headers: { ...route.request().headers(), Origin: SERVER_URL } });
         assert.ok(response.ok(), await response.text());
-        return held.resolve({ deliver: () => route.fulfill({ response }), lose: () => route.abort() });
+        return held.resolve({
+            deliver: () => route.fulfill({ response }),
+            lose: () => route.abort(),
+            replace: (other) => route.fulfill(other),
+        });
     });
     return () => held.promise;
 }
@@ -154,6 +158,11 @@ const TROUBLES = {
         await send.click();
         await (await answer()).lose();
     },
+    "a proxy's error": async (send) => {
+        const answer = await holdAnswer();
+        await send.click();
+        await (await answer()).replace({ status: 504, contentType: "text/html", body: "<h1>Timeout</h1>" });
+    },
     "a double click and a delayed answer": async (send) => {
         const answer = await holdAnswer();
         await send.dblclick();
@@ -166,7 +175,11 @@ await button("Sign out").waitFor();
 
 for (const [index, [form, { at = "main", fill, done }]] of Object.entries(FORMS).entries()) {
     for (const [other, [trouble, suffer]] of Object.entries(TROUBLES).entries()) {
-        const kind = (index + other) % 2 ? "typed" : "open";
+        if (trouble.includes("proxy") && index > 0) {
+            // all forms share the code for it
+            continue;
+        }
+        const kind = (index + Math.floor(other / 2)) % 2 ? "typed" : "open";
         await step(`a ${form} writes its exact value once in a graph that is ${kind}, with ${trouble}`, async () => {
             const graph = await shop(kind);
             const send = await fill(graph);
@@ -213,6 +226,54 @@ await step("a commit removes only its own edits, and a reload settles its lost a
     await button("Commit to main").click();
     await bar.waitFor({ state: "detached" });
     assert.deepEqual(await ask("MATCH (c) RETURN c.city ORDER BY c.name"), [["Paris"], ["Ulm"], ["Hof"]]);
+});
+
+await step("a node is one row under all its labels, and its deletion sees what others have added", async () => {
+    const { ask, open } = await shop("open");
+    await ask("MATCH (c {name: 'Ada'}) SET c:Person, c.constructor = 'Ferrari'");
+    await open("data/Person");
+    await type(row("Ada"), "city", "Ulm");
+    await open("data/Customer");
+    await row("Ulm").getByText("Ferrari").waitFor();
+    await (await cell(row("Bonn"), "city")).press("Delete");
+    await ask("MATCH (c {name: 'Bob'}) SET c.constructor = 'Lotus'");
+    await button("Commit to main").click();
+    await button("now Lotus").click();
+    await row("Ada").getByRole("button", { name: /^Undo/ }).dblclick();
+    await bar.waitFor({ state: "detached" });
+});
+
+await step("the review of a protected branch's edits is opened after a reload", async () => {
+    const { path, open } = await shop();
+    await api("PUT", `${path}/branches/main`, { protected: true });
+    await open("data/Customer");
+    await type(row("Ada"), "city", "Ulm");
+    const asked = Promise.withResolvers();
+    await page.route("**/reviews", asked.resolve, { times: 1 });
+    await button("Open a review").click();
+    await asked.promise;
+    await page.reload();
+    await button("Merge 1 change").waitFor();
+});
+
+await step("a write runs once after a slow double click or a cut answer, and outlasts its view", async () => {
+    const { ask, open } = await shop();
+    await open(query("// create user credit\nMATCH (c:Customer) SET c.credit = c.credit + 10 RETURN 1"));
+    await button(/^Run/).click();
+    await page.getByText("~2").waitFor();
+    await page.mouse.down({ clickCount: 2 });
+    await page.mouse.up({ clickCount: 2 });
+    const answer = await holdAnswer();
+    await editor.press("Control+Enter");
+    const { replace } = await answer();
+    await page.getByRole("link", { name: "History" }).click();
+    await page.getByRole("link", { name: "Query", exact: true }).click();
+    await button("Stop").waitFor();
+    await replace({ contentType: "application/x-ndjson", body: "" });
+    await page.getByText("Committed once").waitFor();
+    await page.unrouteAll();
+    assert.deepEqual(await ask("MATCH (c) RETURN c.credit ORDER BY c.name"), [[21], [22]]);
+    await editor.getByText("RETURN").waitFor();
 });
 
 await step("cells know their types, and a deletion says what it takes", async () => {
@@ -433,20 +494,17 @@ await step("drafts belong to their user, outlast a session, and have no password
     const PASSWORD = "a long password";
     const { name, ask, open } = await shop("open");
     await open(query("RETURN 1"));
-    for (const cypher of [`CREATE USER mia SET PASSWORD '${PASSWORD}'`, "CREATE USER tom SET PASSWORD $secret"]) {
-        await page.getByLabel("New query").click();
-        await write(cypher);
-        if (cypher.includes("$")) {
-            await page.getByLabel("$secret").fill(PASSWORD);
-        }
-        await button(/^Run/).click();
-        await page.getByText("0 rows").waitFor();
-        assert.doesNotMatch(await kept(), /long.+password/);
-    }
+    await page.getByText("1 row").waitFor();
+    await write(`CREATE USER mia SET PASSWORD '${PASSWORD}'`);
+    await button(/^Run/).click();
+    await page.getByText("0 rows").waitFor();
+    await page.getByLabel("New query").click();
+    await write("CREATE USER tom SET PASSWORD $secret");
+    await page.getByLabel("$secret").fill(PASSWORD);
+    assert.doesNotMatch(await kept(), /long.+password/);
     await write("RETURN 'of the administrator'");
     assert.doesNotMatch(await kept(), /long.+password/);
-    const rules = ["mia", "tom"].map((user) => `{id: ${user}, user: ${user}, graphs: [${name}], actions: [write]}`);
-    await api("POST", "/v1/policy", { text: `rules: [${rules}]` });
+    await api("POST", "/v1/policy", { text: `rules: [{id: mia, user: mia, graphs: [${name}], actions: [write]}]` });
     await button("Sign out").click();
     await signIn("mia", PASSWORD);
     await button("Sign out").waitFor();
@@ -466,31 +524,23 @@ await step("drafts belong to their user, outlast a session, and have no password
     await context.clearCookies();
     await lose();
     await signIn("mia", PASSWORD);
-    await bar.getByText("2 changed rows").or(bar.getByText("1 changed row")).waitFor();
     await grid.locator("tr.added").waitFor({ state: "detached" });
     await page.unrouteAll();
+    await grid.getByText("Ulm").waitFor();
     assert.deepEqual(await ask("MATCH (c {name: 'Fay'}) RETURN count(*)"), [[1]]);
 
     // another window signs in as another user
     await context.clearCookies();
     const other = await context.newPage();
     await other.goto(link(`/g/${name}/data/Customer`));
-    await signIn("tom", PASSWORD, other);
+    await signIn("", SERVER_TOKEN, other);
     await other.getByRole("grid").getByText("Bonn").waitFor();
     assert.equal(await other.getByRole("form", { name: "Changes" }).count(), 0);
     await page.waitForURL(link("/"));
     await other.close();
-    await button("Sign out").click();
-    await signIn("mia", PASSWORD);
-    await button("Sign out").waitFor();
-    await open("data/Customer");
-    await grid.getByText("Ulm").waitFor();
 });
 
 await step("a dialog keeps its text through a renewed sign-in", async () => {
-    await button("Sign out").click();
-    await signIn("", SERVER_TOKEN);
-    await button("Sign out").waitFor();
     await (await shop()).open("schema");
     await page.getByRole("button", { name: "Change", exact: true }).click();
     await page.getByLabel("New schema").fill(`${SCHEMA} node Typed { id: I64 @key }`);

@@ -47,7 +47,7 @@ function expectedNumber(type: string, typed: string): string | undefined {
         return fits ? undefined : `an integer from ${least} to ${least + size - 1n}`;
     }
     if (!NUMBER.test(typed) || !Number.isFinite(type === "F32" ? Math.fround(Number(typed)) : Number(typed))) {
-        return "a number";
+        return "a number such as 1234.5";
     }
     const [digits, scale] = type.match(/\d+/g)?.map(Number) ?? [];
     const [, whole = "", fraction = ""] = /^-?0*(\d*)\.?(\d*?)0*$/.exec(typed) ?? [];
@@ -133,7 +133,7 @@ function asStored(value: Json): Json {
         return value;
     }
     if (found.kind === "number") {
-        return numeral(found.text);
+        return NUMBER.test(found.text) ? numeral(found.text) : found.text;
     }
     const members = Object.entries(found.kind === "map" ? found.members : value);
     return Array.isArray(value)

@@ -10,7 +10,7 @@ type Context = { source?: string };
 const VALUES = /^(rows|samples|added|removed|properties|parameters|key|from|to|before|after|data|value)$/;
 
 /** A reviver is slow, and most texts need none. The fractions in the rows of a query are floats already. */
-const INEXACT = /\d{16}|\.0\b|\dE\d/;
+const INEXACT = /\d{16}|\.0\b|\dE[+\d]/;
 const INEXACT_ROW = /(?<![\d.])\d{16}|\.0\b|\dE\d/;
 
 /** A number, or its text in the tagged form that the server reads too, such as `{"$integer": "9007199254740993"}`. */
@@ -22,7 +22,7 @@ function exact(_: string, value: unknown, { source = "" }: Context = {}): unknow
         return Number.isSafeInteger(value) ? value : { $integer: source };
     }
     const isRounded = /^-?[\d.]{17,}$/.test(source) && source !== String(value);
-    return Number.isInteger(value) || isRounded ? { $float: source } : value;
+    return Number.isInteger(value) || !Number.isFinite(value) || isRounded ? { $float: source } : value;
 }
 
 /** A record of the API, whose own numbers are plain. */

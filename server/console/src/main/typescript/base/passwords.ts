@@ -1,8 +1,8 @@
 /** Queries that can contain a password. Neither the browser's storage nor an address gets them. */
 
-/** Where a command for a user begins, as in `CypherParser` of the server, or the credentials of a URL. */
+/** Where a password can follow: a command for a user, also a wrong one; its clause, also in a comment; a URL's user. */
 const SECRET =
-    /\b(?:(?:CREATE|REPLACE|ALTER|ALTER\s+CURRENT)\s+USER|(?:SET|PLAINTEXT|ENCRYPTED)\s+PASSWORD)\b(?!\s*[.=:+])|:\/\/(?=[^/:@\s]*:[^/\s]*@)/i;
+    /(?:^|;|\*\/)\s*(?:CREATE(?:\s+OR\s+REPLACE)?|ALTER(?:\s+CURRENT)?)\s+USER\b|\b(?:SET|PLAINTEXT|ENCRYPTED)\s+PASSWORD(?=(?:\s+FROM)?\s*['"$])|:\/\/(?=[^/:@\s]*:[^/\s]*@)/im;
 
 export const hasPassword = (cypher: string): boolean => SECRET.test(cypher);
 

@@ -47,6 +47,13 @@ export type Cell =
     | { kind: "map"; members: Record<string, Json> }
     | { kind: "text" | "number" | "other"; text: string };
 
+/** Any other name with a dollar sign belongs to a user's JSON. */
+const TAG = /^\$(node|edge|path|map|decimal|integer|float|(local)?(date)?time|date|duration|point|vector|bytes)$/;
+
+/** A member whose name comes from data, and so can be one that all objects inherit, such as `constructor`. */
+export const own = <T>(record: Record<string, T> | undefined, name: string): T | undefined =>
+    record && Object.hasOwn(record, name) ? record[name] : undefined;
+
 export function cell(value: Json | undefined): Cell {
     if (value === null || value === undefined) {
         return { kind: "null" };
@@ -64,7 +71,7 @@ export function cell(value: Json | undefined): Cell {
     }
     const [name, ...others] = Object.keys(value);
     const content = name === undefined ? null : value[name]!;
-    if (others.length > 0 || !name?.startsWith("$")) {
+    if (others.length > 0 || name === undefined || !TAG.test(name)) {
         return { kind: "map", members: value };
     }
     switch (name) {
@@ -135,8 +142,7 @@ export function text(value: Json | undefined): string {
 export const keyText = (key: Json): string => text(key);
 
 /** The property that the server takes the captions of a type from, if it is the same for all rows. */
-export const captionProperty = (schema: Schema, type: string): string | undefined =>
-    Object.hasOwn(schema.captions, type) ? schema.captions[type] : undefined;
+export const captionProperty = (schema: Schema, type: string): string | undefined => own(schema.captions, type);
 
 /** The caption from the server. Without one, a typed node shows its key, and anything else its type. */
 export const caption = (entity: NodeCell | EdgeCell): string =>
@@ -161,7 +167,8 @@ function comparable(value: Json | undefined): Json | undefined {
 /** The properties whose value differs. */
 export const differing = (before: Record<string, Json> = {}, after: Record<string, Json> = {}): string[] =>
     Object.keys({ ...before, ...after }).filter(
-        (property) => JSON.stringify(comparable(before[property])) !== JSON.stringify(comparable(after[property])),
+        (property) =>
+            JSON.stringify(comparable(own(before, property))) !== JSON.stringify(comparable(own(after, property))),
     );
 
 /** Stands where the name of a property is expected. */

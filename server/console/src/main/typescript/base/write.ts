@@ -20,6 +20,8 @@ export function untilKnown<T>(attempt: () => Promise<T>, onLost?: (error: unknow
     return retry(attempt, (error, earlier) => {
         const isUncertain =
             error instanceof NoAnswer ||
+            // a proxy has answered in place of the server
+            (error instanceof HedgerowError && error.status >= 500 && error.code === "") ||
             // a session that ended after the first try continues when the user has signed in
             (error instanceof HedgerowError && (UNCERTAIN.has(error.code) || (error.status === 401 && earlier > 0)));
         if (!isUncertain) {
@@ -36,8 +38,7 @@ export function untilKnown<T>(attempt: () => Promise<T>, onLost?: (error: unknow
 }
 
 /** Sends a write {@link untilKnown}. */
-export function write<T>(method: "POST" | "PUT" | "DELETE", path: string, body?: unknown): Promise<T> {
-    const key = newKey();
+export function write<T>(method: "POST" | "PUT" | "DELETE", path: string, body?: unknown, key = newKey()): Promise<T> {
     return untilKnown(() => request<T>(method, path, { body, key }));
 }
 

@@ -8,7 +8,7 @@ import { useBranch } from "../base/data";
 import { plural } from "../base/format";
 import { Button } from "../base/parts";
 import { Confirm } from "../form";
-import { isReviewed, openReview, propose } from "../reviews/propose";
+import { isReviewed, onNewBranch } from "../reviews/propose";
 import { commit, settle } from "./commit";
 import { type Edit, discard, fitted, isContested, isWrong, stage, staged, useStaged } from "./edits";
 import { attached } from "./rows";
@@ -57,12 +57,7 @@ export function Changes(options: Options) {
     const text = message.trim() || `Change ${types.join(", ")}`;
 
     /** Ends a commit whose answer did not arrive, such as one before a reload. */
-    const resume = async () => {
-        const sent = await settle(graph, branch);
-        if (sent && sent.target !== branch) {
-            await openReview(graph, sent.target, branch, sent.message);
-        }
-    };
+    const resume = () => settle(graph, branch);
     const finish = async () => {
         if (staged(graph, branch).commit) {
             await resume();
@@ -74,7 +69,7 @@ export function Changes(options: Options) {
         const write = (target: string) => commit({ graph, branch, target, schema, message: text }, ids);
         // the branch can be protected since the page was read
         const now = (await current.refetch()).data;
-        await (now && isReviewed(now) ? propose(graph, branch, "edit", text, write) : write(branch));
+        await (now && isReviewed(now) ? onNewBranch(graph, branch, "edit", write) : write(branch));
         setMessage("");
     };
     const onOpen = useEffectEvent(() => begun && void action.run(resume));

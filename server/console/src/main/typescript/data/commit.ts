@@ -7,9 +7,10 @@ import { HedgerowError, newKey } from "hedgerow-client/http";
 import { branchPath, graphPath } from "../base/data";
 import { typedValue } from "../base/input";
 import { request } from "../base/request";
-import { plain } from "../base/values";
+import { own, plain } from "../base/values";
 import { OutcomeUnknown, untilKnown } from "../base/write";
-import { type Edit, type Sent, isContested, stage, staged } from "./edits";
+import { openReview } from "../reviews/propose";
+import { type Edit, isContested, stage, staged } from "./edits";
 import { type Row, type RowType, columns, isEdge, present, propertiesOf, typeNamed } from "./rows";
 import { statement } from "./statement";
 
@@ -40,8 +41,8 @@ function operation(schema: Schema, type: RowType, edit: Edit): Record<string, Js
 async function compared(graph: string, commit: string, schema: Schema, edits: Edit[]): Promise<Edit[]> {
     const rows = new Map<string, Row>();
     const existing = edits.filter((each) => each.op !== "insert");
-    for (const [name, own] of Map.groupBy(existing, (each) => each.type)) {
-        const keys = own.map((each) => each.key);
+    for (const [name, group] of Map.groupBy(existing, (each) => each.type)) {
+        const keys = group.map((each) => each.key);
         (await present(graph, commit, schema, typeNamed(schema, name)!, keys)).forEach((row, id) => rows.set(id, row));
     }
     return edits.map((edit) => {
@@ -53,10 +54,12 @@ async function compared(graph: string, commit: string, schema: Schema, edits: Ed
         if (!row) {
             return { ...rest, isGone: true };
         }
-        const moved = Object.keys(edit.before).filter((name) => !same(edit.before[name], row.values[name]));
+        // a deletion also takes the values that others have added
+        const names = Object.keys({ ...edit.before, ...(edit.op === "delete" && row.values) });
+        const moved = names.filter((name) => !same(own(edit.before, name), own(row.values, name)));
         return moved.length === 0
             ? rest
-            : { ...rest, theirs: Object.fromEntries(moved.map((name) => [name, row.values[name] ?? null])) };
+            : { ...rest, theirs: Object.fromEntries(moved.map((name) => [name, own(row.values, name) ?? null])) };
     });
 }
 
@@ -90,22 +93,26 @@ function unlock(graph: string, branch: string, changed: Edit[] = []): void {
 /**
  * Ends the commit that has begun, if there is one: its edits go if the server has them, and are unlocked if it has not.
  *
- * @return its request, if it has committed
+ * A commit to another branch ends with the review of that branch.
+ *
  * @throws the refusal of the server, or OutcomeUnknown
  */
-export async function settle(graph: string, branch: string): Promise<Sent | undefined> {
+export async function settle(graph: string, branch: string): Promise<void> {
     const { ids = [], sent } = staged(graph, branch).commit ?? {};
     if (!sent || Date.now() - sent.at > REPEATABLE_MS) {
         unlock(graph, branch);
         if (sent) {
             throw new Error("An earlier commit of these rows got no answer. Look at the history before you repeat it.");
         }
-        return undefined;
+        return;
     }
     // another window can settle it first, and begin the next one
     const isOwn = () => staged(graph, branch).commit?.sent?.key === sent.key;
     try {
         await untilKnown(() => request("POST", sent.path, { key: sent.key, body: sent.body }));
+        if (sent.target !== branch) {
+            await openReview(graph, sent.target, branch, sent.message, `${sent.key}-review`);
+        }
     } catch (error) {
         const isOpen = error instanceof OutcomeUnknown || (error instanceof HedgerowError && error.status === 401);
         if (!isOpen && isOwn()) {
@@ -116,7 +123,6 @@ export async function settle(graph: string, branch: string): Promise<Sent | unde
     if (isOwn()) {
         stage(graph, branch, { edits: staged(graph, branch).edits.filter((each) => !ids.includes(each.id)) });
     }
-    return sent;
 }
 
 interface CommitOptions {
@@ -135,8 +141,9 @@ async function prepare(
     head: Promise<string>,
 ) {
     const ids = taken.map((each) => each.id);
-    const own = () => staged(graph, branch).edits.filter((each) => ids.includes(each.id));
-    const isUntouched = () => !staged(graph, branch).commit?.sent && JSON.stringify(own()) === JSON.stringify(taken);
+    const current = () => staged(graph, branch).edits.filter((each) => ids.includes(each.id));
+    const isUntouched = () =>
+        !staged(graph, branch).commit?.sent && JSON.stringify(current()) === JSON.stringify(taken);
     stage(graph, branch, { ...staged(graph, branch), commit: { ids } });
     let edits: Edit[] = [];
     try {

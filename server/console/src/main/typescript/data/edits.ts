@@ -7,7 +7,8 @@ import type { Json, Property, Schema } from "hedgerow-client/api";
 import { newKey } from "hedgerow-client/http";
 import { problem } from "../base/input";
 import { onDraft, readDraft, writeDraft } from "../base/storage";
-import { type Row, type RowType, columns, idOf, keyColumns, typeNamed } from "./rows";
+import { own } from "../base/values";
+import { type Row, type RowType, columns, idOf, isEdge, keyColumns, typeNamed } from "./rows";
 
 export interface Edit {
     op: "insert" | "update" | "delete";
@@ -87,7 +88,8 @@ export const discard = (graph: string, branch: string): void => stage(graph, bra
 /** The edit with another value of a property; null if nothing is left of it. */
 export function withValue(edit: Edit, property: string, typed: string | null, current: Json | undefined): Edit | null {
     const { [property]: _typed, ...texts } = edit.typed;
-    const { [property]: known, ...before } = edit.before;
+    const { [property]: _before, ...before } = edit.before;
+    const known = own(edit.before, property);
     const { [property]: _problem, ...problems } = edit.problems ?? {};
     const { [property]: _theirs, ...theirs } = edit.theirs ?? {};
     if (typed === null) {
@@ -122,7 +124,7 @@ export const editOf = (type: string, row: Row, op: "update" | "delete"): Edit =>
 /** The property as one row has it. */
 export const propertyIn = (row: Pick<Row, "types">, property: Property): Property => ({
     ...property,
-    type: row.types?.[property.name] ?? property.type,
+    type: own(row.types, property.name) ?? property.type,
 });
 
 /** Whether others have changed the row in a way that the user must settle. */
@@ -142,7 +144,9 @@ export function fitted(schema: Schema, edit: Edit): { edit: Edit | null; dropped
     if (!type) {
         return { edit: null, dropped: [edit.type] };
     }
-    const names = new Set(columns(schema, type).map((each) => each.name));
+    // a node of an open graph can have been edited under another of its labels
+    const types = schema.open && !isEdge(type) ? schema.nodes : [type];
+    const names = new Set(types.flatMap((each) => columns(schema, each)).map((each) => each.name));
     const gone = Object.keys(edit.typed).filter((name) => !names.has(name));
     return {
         edit: gone.reduce<Edit | null>((rest, name) => rest && withValue(rest, name, null, undefined), edit),

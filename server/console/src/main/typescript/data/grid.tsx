@@ -3,8 +3,8 @@ import { type KeyboardEvent, useRef, useState } from "react";
 import { ArrowDown, ArrowUp, SquareArrowOutUpRight, Trash2, Undo2 } from "lucide-react";
 import type { EdgeType, Json, Property, Schema } from "hedgerow-client/api";
 import { isNumber, isTypable, problem } from "../base/input";
-import { Link } from "../base/parts";
-import { type NodeCell, caption, keyText } from "../base/values";
+import { Link, dropSecondClick } from "../base/parts";
+import { type NodeCell, caption, keyText, own } from "../base/values";
 import { Choice, Editor, Shown, type Step } from "./cell";
 import { type Edit, propertyIn } from "./edits";
 import { RELATED, type Selection } from "./rows";
@@ -87,7 +87,7 @@ function Head({
                 title={wrong ?? "Such as Bonn, =Bonn, >= 7, null or !null"}
                 placeholder="Filter"
                 spellCheck={false}
-                value={where[name] ?? ""}
+                value={own(where, name) ?? ""}
                 onChange={(event) => select({ sort, where: { ...where, [name]: event.target.value } })}
             />
             {wrong && <small role="status">Not applied. {wrong}</small>}
@@ -155,7 +155,7 @@ export function Grid({
         !readOnly &&
         !row.isLocked &&
         row.edit?.op !== "delete" &&
-        row.edit?.theirs?.[property.name] === undefined &&
+        own(row.edit?.theirs, property.name) === undefined &&
         (!schema.open || isTypable(propertyIn(row, property).type)) &&
         (row.edit?.op === "insert" || !(keys.includes(property.name) || isEnd(property)));
     const press = (event: KeyboardEvent, place: Place) => {
@@ -181,10 +181,11 @@ export function Grid({
     const cell = (row: ShownRow, property: Property, place: Place) => {
         const { edit } = row;
         const { name } = property;
-        const typed = edit?.typed[name];
-        const theirs = edit?.theirs?.[name];
+        const typed = own(edit?.typed, name);
+        const theirs = own(edit?.theirs, name);
         const ofRow = place.column === 0 ? rowProblem(edit) : undefined;
-        const wrong = ofRow ?? edit?.problems?.[name] ?? (typed === undefined ? undefined : problem(property, typed));
+        const wrong =
+            ofRow ?? own(edit?.problems, name) ?? (typed === undefined ? undefined : problem(property, typed));
         const isEdited = editing?.row === row.id && editing.property === name;
         const states = [
             isNumber(property.type) && "number",
@@ -199,7 +200,7 @@ export function Grid({
                 tabIndex={focus.row === place.row && focus.column === place.column ? 0 : -1}
                 aria-readonly={!mayEdit(row, property)}
                 aria-invalid={wrong !== undefined}
-                title={wrong ?? longText(typed ?? row.values[name])}
+                title={wrong ?? longText(typed ?? own(row.values, name))}
                 className={states.filter(Boolean).join(" ")}
                 onFocus={() => setFocus(place)}
                 onKeyDown={(event) => event.target === event.currentTarget && press(event, place)}
@@ -228,7 +229,7 @@ export function Grid({
                         choose={(isMine) => actions.settle(row, name, isMine)}
                     />
                 ) : (
-                    <Shown value={row.values[name]} typed={typed} />
+                    <Shown value={own(row.values, name)} typed={typed} />
                 )}
                 {wrong && !isEdited && <small>{wrong}</small>}
             </td>
@@ -247,7 +248,7 @@ export function Grid({
                                 property={property}
                                 isKey={keys.includes(property.name)}
                                 selection={selection}
-                                wrong={problems[property.name]}
+                                wrong={own(problems, property.name)}
                                 select={select}
                             />
                         ))}
@@ -300,7 +301,7 @@ export function Grid({
                                     {(row.related?.[column]?.length ?? 0) > RELATED && "…"}
                                 </td>
                             ))}
-                            <td className="tools">
+                            <td className="tools" onClickCapture={dropSecondClick}>
                                 {row.edit ? (
                                     <button
                                         type="button"

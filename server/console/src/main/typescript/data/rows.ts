@@ -4,7 +4,7 @@ import type { EdgeType, Json, NodeType, Property, Schema } from "hedgerow-client
 import { graphPath } from "../base/data";
 import { openType } from "../base/input";
 import { request } from "../base/request";
-import { type EdgeCell, type NodeCell, captionProperty, cell, plain } from "../base/values";
+import { type EdgeCell, type NodeCell, captionProperty, cell, own, plain } from "../base/values";
 import { edgePattern, name } from "../query/names";
 import { ask } from "../query/run";
 import { type Condition, condition } from "./filters";
@@ -102,8 +102,8 @@ export function keyColumns(schema: Schema, type: RowType): string[] {
     return isSimple(type.from) && isSimple(type.to) && !type.multi ? ["from", "to", ...type.key.map(columnOf)] : [];
 }
 
-/** The identity as a text, for maps. */
-export const idOf = (type: string, key: Record<string, Json>): string => JSON.stringify([type, key]);
+/** The identity as a text, for maps. A node of an open graph is the same under each of its labels. */
+export const idOf = (type: string, key: Record<string, Json>): string => JSON.stringify(ID in key ? key : [type, key]);
 
 /** The column of a query that {@link rowOf} takes, for the entity `n`. */
 const returned = (schema: Schema, type: RowType): string =>
@@ -169,7 +169,7 @@ export function filters(schema: Schema, type: RowType, where: Record<string, str
     const parameters: Record<string, Json> = {};
     const problems: Record<string, string> = {};
     columns(schema, type).forEach((property, index) => {
-        const typed = where[property.name]?.trim();
+        const typed = own(where, property.name)?.trim();
         if (typed) {
             const found: Condition | string = condition(property, typed, `f${index}`);
             if (typeof found === "string") {

@@ -7,6 +7,7 @@
  */
 import type { EdgeType, Json, Schema } from "hedgerow-client/api";
 import { openValue } from "../base/input";
+import { own } from "../base/values";
 import { name } from "../query/names";
 import { ask } from "../query/run";
 import type { Edit } from "./edits";
@@ -42,20 +43,20 @@ function clauses(schema: Schema, type: RowType, edit: Edit): string {
 }
 
 function parametersOf(type: RowType, edit: Edit): Record<string, Json> {
-    const own = (values: Record<string, Json>) => {
+    const ofEntity = (values: Record<string, Json>) => {
         const { from: _from, to: _to, ...others } = values;
         return isEdge(type) ? propertiesOf(others) : values;
     };
     const typed = Object.entries(edit.typed).map(([column, text]) => [
         column,
-        openValue(edit.types?.[column] ?? "String", text),
+        openValue(own(edit.types, column) ?? "String", text),
     ]);
     return {
         id: edit.key[ID] ?? null,
         from: edit.typed.from ?? "",
         to: edit.typed.to ?? "",
-        names: Object.keys(own(edit.before)),
-        values: { $map: own(Object.fromEntries(typed) as Record<string, Json>) },
+        names: Object.keys(ofEntity(edit.before)),
+        values: { $map: ofEntity(Object.fromEntries(typed) as Record<string, Json>) },
     };
 }
 

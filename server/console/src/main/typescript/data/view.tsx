@@ -10,7 +10,7 @@ import { Button, Failure, Link, Loaded, TypeName } from "../base/parts";
 import { PickerButton } from "../base/picker";
 import { type Place, go, isMoment, rename } from "../base/place";
 import { send } from "../base/request";
-import { hue } from "../base/values";
+import { hue, own } from "../base/values";
 import { Bar } from "../frame";
 import { AtPicker } from "../query/at";
 import { save } from "../query/export";
@@ -74,7 +74,7 @@ function actionsFor(
         change: (row, property, typed) => {
             const edit = row.edit ?? editOf(type, asRow(row), "update");
             const types = edit.types && { ...edit.types, [property.name]: property.type };
-            return set(row, withValue({ ...edit, types }, property.name, typed, row.values[property.name]));
+            return set(row, withValue({ ...edit, types }, property.name, typed, own(row.values, property.name)));
         },
         remove: (row) => {
             if (row.edit?.op !== "delete") {
@@ -151,12 +151,12 @@ function Rows({ place, schema, type, view }: { place: DataPlace; schema: Schema;
     const open: GridActions["open"] = (row, { name, type: valueType }, first) => {
         const begin = (value: Json | undefined) => {
             const stored = editable(valueType, value);
-            setEditing({ row: row.id, property: name, stored, first: first ?? row.edit?.typed[name] ?? stored });
+            setEditing({ row: row.id, property: name, stored, first: first ?? own(row.edit?.typed, name) ?? stored });
         };
         if (valueType === "Json" && !isEdge(type) && first === undefined && row.edit?.op !== "insert") {
             storedJson(graph, view.commit, type.name, keyOf(row, keys), name).then(begin, setRefused);
         } else {
-            begin(row.values[name]);
+            begin(own(row.values, name));
         }
     };
     const add = () => {
@@ -165,16 +165,16 @@ function Rows({ place, schema, type, view }: { place: DataPlace; schema: Schema;
         // after the row is in the page
         setTimeout(() => [...document.querySelectorAll<HTMLElement>("tr.added [data-cell$=' 0']")].at(-1)?.focus());
     };
-    const own = readOnly ? [] : staged.edits.filter((each) => each.type === type.name);
-    const byId = new Map(own.map((each) => [each.id, each]));
+    const edits = readOnly ? [] : staged.edits;
+    const byId = new Map(edits.map((each) => [each.id, each]));
     const locked = new Set(staged.commit?.ids);
     const shown = (rows ?? []).map((row, index): ShownRow => {
         const id = keys.length > 0 ? idOf(type.name, row.key) : String(index);
         return { ...row, id, edit: byId.get(id), isLocked: locked.has(id) };
     });
     const onPage = new Set(shown.map((each) => each.id));
-    const others = own
-        .filter((each) => !onPage.has(each.id))
+    const others = edits
+        .filter((each) => each.type === type.name && !onPage.has(each.id))
         .map((edit): ShownRow => ({
             id: edit.id,
             values: edit.seen,
@@ -182,8 +182,10 @@ function Rows({ place, schema, type, view }: { place: DataPlace; schema: Schema;
             edit,
             isLocked: locked.has(edit.id),
         }));
-    if (editing && ![...others, ...shown].some((each) => each.id === editing.row)) {
-        // another window has committed or discarded the new row
+    const properties = columns(schema, type);
+    const hasRow = [...others, ...shown].some(({ id }) => id === editing?.row);
+    if (editing && !(hasRow && properties.some(({ name }) => name === editing.property))) {
+        // another window has committed or discarded the new row, or the property was dropped
         setEditing(null);
     }
     return (
@@ -198,7 +200,7 @@ function Rows({ place, schema, type, view }: { place: DataPlace; schema: Schema;
                         schema={schema}
                         at={view.at}
                         relationships={outgoing(schema, type)}
-                        properties={columns(schema, type)}
+                        properties={properties}
                         keys={keys}
                         rows={[...others, ...shown]}
                         readOnly={readOnly}

@@ -49,8 +49,10 @@ const report = ({ name, restored }: Graph) => (
             <Link to={{ view: "graph", graph: name }}>{name}</Link> is restored
         </h2>
         <ul>
-            {restored?.omitted.map(({ detail }) => (
-                <li key={detail}>{detail}</li>
+            {restored?.omitted.map(({ kind, detail }) => (
+                <li key={kind}>
+                    <b>{kind}:</b> {detail}
+                </li>
             ))}
         </ul>
     </>
@@ -103,11 +105,7 @@ function BackUp({ graph }: { graph: string }) {
                 <Button disabled={busy} onClick={() => void run(() => write("POST", `${graphPath(graph)}/backups`))}>
                     <Archive /> Back up now
                 </Button>
-                {newest && (
-                    <span className="muted">
-                        Last operation: {newest.kind}, {last(newest)}
-                    </span>
-                )}
+                {newest?.kind === "back-up-graph" && <span className="muted">Last backup: {last(newest)}</span>}
             </p>
             {status}
         </>
@@ -182,18 +180,16 @@ export function BackupsView({ of }: { of: string | undefined }) {
                     ) : (
                         <DataTable
                             label="Deleted graphs"
-                            head={["Name", "Created", "Deleted", "Removed for good", ""]}
+                            head={["Name", "", "Created", "Deleted", "Removed for good", "Id"]}
                             rows={gone.map((each) => ({
                                 key: each.id,
                                 cells: [
-                                    <>
-                                        <b>{each.name}</b>
-                                        <code className="faint below">{each.id}</code>
-                                    </>,
+                                    <b>{each.name}</b>,
+                                    <Undelete graph={each} />,
                                     <Time of={each.createdAt} />,
                                     <Time of={each.deletedAt} />,
                                     <Time of={each.expiresAt} />,
-                                    <Undelete graph={each} />,
+                                    <code>{each.id}</code>,
                                 ],
                             }))}
                         />

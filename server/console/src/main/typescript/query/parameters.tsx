@@ -2,7 +2,7 @@
 import type { Json } from "hedgerow-client/api";
 import { ValueEditor } from "../base/editor";
 import { digitsOf, typedJson } from "../base/json";
-import { plain } from "../base/values";
+import { cell, text } from "../base/values";
 
 type Typed = Record<string, string>;
 
@@ -23,7 +23,11 @@ export const parameterTexts = (values: Record<string, Json>): Typed =>
     Object.fromEntries(
         Object.entries(values).map(([name, value]) => [
             name,
-            typeof value === "string" && valueOf(value) === value ? value : JSON.stringify(plain(value)),
+            typeof value === "string" && valueOf(value) === value
+                ? value
+                : cell(value).kind === "number" && !("$decimal" in Object(value))
+                  ? text(value)
+                  : JSON.stringify(value),
         ]),
     );
 
@@ -35,7 +39,13 @@ function kind(typed: string): string {
         return /^-?\d+$/.test(digits) ? "integer" : "float";
     }
     if (typeof value === "object") {
-        return value === null ? "null" : Array.isArray(value) ? "list" : "map";
+        return value === null
+            ? "null"
+            : Array.isArray(value)
+              ? "list"
+              : cell(value).kind === "map"
+                ? "map"
+                : Object.keys(value)[0]!.slice(1);
     }
     return typeof value;
 }
@@ -53,18 +63,18 @@ export function Parameters({
     return (
         all.length > 0 && (
             <div className="parameters">
-                {all.map(([name, text]) => (
+                {all.map(([name, each]) => (
                     <span key={name}>
                         <code>${name}</code>
                         <ValueEditor
                             label={`$${name}`}
                             field={{ type: "Any", nullable: true }}
-                            typed={text}
+                            typed={each}
                             placeholder="text or JSON"
                             onChange={(next) => onChange({ [name]: next })}
-                            onKey={(event) => event.key === "Enter" && run()}
+                            onKey={(event) => event.key === "Enter" && !event.repeat && run()}
                         />
-                        {text !== "" && <small className="muted">{kind(text)}</small>}
+                        {each !== "" && <small className="muted">{kind(each)}</small>}
                     </span>
                 ))}
             </div>

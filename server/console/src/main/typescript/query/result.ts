@@ -1,5 +1,5 @@
 /** The results of the last query or script of each tab. Rows are added while they arrive. */
-import { useEffect, useRef, useState } from "react";
+import { useEffect, useSyncExternalStore } from "react";
 import type { Json, QueryHeader, QuerySummary } from "hedgerow-client/api";
 import { type QueryText, check } from "./run";
 import { runStatement } from "./statement";
@@ -39,6 +39,31 @@ class Run {
     }
 }
 
+/** By the id of a tab. A write outlasts the view, so that it is still shown when the user returns. */
+const runs = new Map<string, Run>();
+const byTab = new Map<string, Shown>();
+const listeners = new Set<() => void>();
+
+function change(id: string, next: (old: Shown) => Shown): void {
+    byTab.set(id, next(byTab.get(id) ?? NOTHING));
+    listeners.forEach((listener) => listener());
+}
+
+function subscribe(listener: () => void): () => void {
+    listeners.add(listener);
+    return () => listeners.delete(listener);
+}
+
+/** Drops the result of a tab that is closed, or shows another version. */
+function forget(id: string): void {
+    runs.get(id)?.leave();
+    runs.delete(id);
+    change(id, () => NOTHING);
+}
+
+const isWriting = ({ results, pending }: Shown): boolean =>
+    results.some((each) => each.running && !(pending ?? each.query).readOnly);
+
 /** The statements of a script. None runs if one has an error, since a stray semicolon can cut a DELETE from its WHERE. */
 async function statementsOf(graph: string, { cypher, at }: QueryText, signal: AbortSignal): Promise<string[]> {
     const found = cypher.includes(";") ? await check(graph, cypher, at, signal) : undefined;
@@ -57,19 +82,13 @@ async function statementsOf(graph: string, { cypher, at }: QueryText, signal: Ab
  * @param tab the id of the open tab
  */
 export function useRunner(graph: string, tab: string, onWritten: () => void) {
-    const [byTab, setByTab] = useState<Record<string, Shown>>({});
-    const runs = useRef(new Map<string, Run>());
-    useEffect(() => {
-        const all = runs.current;
-        return () => all.forEach((each) => each.leave());
-    }, []);
-    const change = (id: string, next: (old: Shown) => Shown) =>
-        setByTab((old) => ({ ...old, [id]: next(old[id] ?? NOTHING) }));
+    const shown = useSyncExternalStore(subscribe, () => byTab.get(tab) ?? NOTHING);
+    useEffect(() => () => byTab.forEach((each, id) => isWriting(each) || forget(id)), []);
 
     const start = async (query: QueryText, id: string) => {
-        runs.current.get(id)?.leave();
+        runs.get(id)?.leave();
         const own = new Run(query);
-        runs.current.set(id, own);
+        runs.set(id, own);
         const waiting = (cypher: string): Result => ({ query: { ...query, cypher }, rows: [], running: false });
         let all = [waiting(query.cypher)];
         let next = all[0]!;
@@ -77,13 +96,13 @@ export function useRunner(graph: string, tab: string, onWritten: () => void) {
         const show = () => {
             cancelAnimationFrame(frame);
             frame = 0;
-            if (runs.current.get(id) === own) {
-                const shown = { results: all.map((each) => ({ ...each })), index: all.indexOf(next) };
-                change(id, () => shown);
+            if (runs.get(id) === own) {
+                change(id, () => ({ results: all.map((each) => ({ ...each })), index: all.indexOf(next) }));
             }
         };
         const listener = {
-            header: (header: QueryHeader) => void (next.header = header),
+            // a repeated request begins again
+            header: (header: QueryHeader) => void Object.assign(next, { header, rows: [] }),
             rows: (rows: Json[][]) => {
                 next.rows.push(...rows);
                 // many groups of rows can arrive between two frames
@@ -120,20 +139,15 @@ export function useRunner(graph: string, tab: string, onWritten: () => void) {
             onWritten();
         }
     };
-    const { results, index, pending } = byTab[tab] ?? NOTHING;
+    const { results, index } = shown;
     return {
         results,
         result: results[index],
         /** Whether the tab runs something that can write, which must not begin again meanwhile. */
-        isWriting: results.some((each) => each.running && !(pending ?? each.query).readOnly),
+        isWriting: isWriting(shown),
         choose: (chosen: number) => change(tab, (old) => ({ ...old, index: chosen })),
         start: (query: QueryText, id = tab) => void start(query, id),
-        stop: () => runs.current.get(tab)?.stop.abort(),
-        /** Drops the result of a tab that is closed, or shows another version. */
-        forget: (id: string) => {
-            runs.current.get(id)?.leave();
-            runs.current.delete(id);
-            change(id, () => NOTHING);
-        },
+        stop: () => runs.get(tab)?.stop.abort(),
+        forget,
     };
 }

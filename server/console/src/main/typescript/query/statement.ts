@@ -44,11 +44,6 @@ export async function runStatement(
     { stop, abandon }: Signals,
 ): Promise<QuerySummary> {
     const key = newKey();
-    let hasHeader = false;
-    const header: Listener["header"] = (given) => {
-        hasHeader = true;
-        listener.header(given);
-    };
     const attempt = async () => {
         const id = newKey();
         const ended = new AbortController();
@@ -58,15 +53,15 @@ export async function runStatement(
         }
         stop.addEventListener("abort", onStop, { signal: ended.signal });
         try {
-            return await run(graph, { ...query, id, maxRows: ROWS_MAX }, { ...listener, header }, abandon, key);
+            return await run(graph, { ...query, id, maxRows: ROWS_MAX }, listener, abandon, key);
         } finally {
             ended.abort();
         }
     };
     try {
         return await untilKnown(attempt, (error) => {
-            // rows must not be shown twice, and a stopped write must not begin again
-            if (hasHeader || query.readOnly) {
+            // the user can repeat a read, and a stopped write must not begin again
+            if (query.readOnly) {
                 throw error;
             }
             if (stop.aborted) {

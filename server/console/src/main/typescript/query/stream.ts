@@ -1,6 +1,6 @@
 /** Streams the rows of a query, which are shown while they arrive. Closing the stream stops the query. */
 import type { Json, Query, QueryHeader, QuerySummary } from "hedgerow-client/api";
-import { HedgerowError } from "hedgerow-client/http";
+import { HedgerowError, NoAnswer } from "hedgerow-client/http";
 import { lineGroups } from "hedgerow-client/lines";
 import { parse, send } from "../base/request";
 import { path } from "./run";
@@ -46,7 +46,7 @@ export async function run(
         }
     }
     if (!summary) {
-        throw new Error("The result ended early: the connection broke. Run the query again.");
+        throw new NoAnswer();
     }
     return summary;
 }

@@ -1,8 +1,8 @@
 /**
  * Queries that the user has open, for each graph. They survive a reload and a lost session. Each window has its own;
- * a new one begins with those that were changed last.
+ * a new one begins with those of all windows.
  */
-import { useEffect, useState } from "react";
+import { useEffect, useRef, useState } from "react";
 import { hasPassword, withoutPassword } from "../base/passwords";
 import { isMoment } from "../base/place";
 import { readDraft, writeDraft } from "../base/storage";
@@ -61,13 +61,16 @@ const nameOf = (graph: string): string => `tabs:${graph}`;
 
 const read = (graph: string): Tabs | undefined => readDraft(nameOf(graph), sessionStorage) ?? readDraft(nameOf(graph));
 
-function write(graph: string, { tabs, open }: Tabs): void {
-    const kept = tabs.map((tab) =>
-        hasPassword(tab.text) ? { ...tab, text: withoutPassword(tab.text), parameters: {} } : tab,
-    );
-    for (const area of [sessionStorage, localStorage]) {
-        writeDraft(nameOf(graph), { tabs: kept, open }, area);
-    }
+const storable = (tab: Tab): Tab =>
+    hasPassword(tab.text) ? { ...tab, text: withoutPassword(tab.text), parameters: {} } : tab;
+
+/** The list that all windows share gets only what this one has opened, changed or closed since `before`. */
+function write(graph: string, { tabs, open }: Tabs, before: Tab[]): void {
+    writeDraft(nameOf(graph), { tabs: tabs.map(storable), open }, sessionStorage);
+    const shared = new Map(readDraft<Tabs>(nameOf(graph))?.tabs.map((tab) => [tab.id, tab]));
+    before.filter(({ id }) => tabs.every((tab) => tab.id !== id)).forEach(({ id }) => shared.delete(id));
+    tabs.filter((tab) => !before.includes(tab) || !shared.has(tab.id)).forEach((tab) => shared.set(tab.id, tab));
+    writeDraft(nameOf(graph), { tabs: [...shared.values()].map(storable), open });
 }
 
 /** Opens the query of a link, in the tab that has it already, or else in a new one. */
@@ -91,13 +94,18 @@ export function withLink(tabs: Tabs, text: string, at: string, parameters: Recor
 export function openQueries(graph: string, texts: string[]): void {
     const added = texts.map((text) => ({ ...newTab(text), isLink: true }));
     if (added.length > 0) {
-        write(graph, { tabs: [...(read(graph)?.tabs ?? []), ...added], open: added[0]!.id });
+        const known = read(graph)?.tabs ?? [];
+        write(graph, { tabs: [...known, ...added], open: added[0]!.id }, known);
     }
 }
 
 /** The tabs of a graph, which are stored at every change. */
 export function useTabs(graph: string, first: () => Tabs): [Tabs, (change: (tabs: Tabs) => Tabs) => void] {
     const [tabs, setTabs] = useState(() => read(graph) ?? first());
-    useEffect(() => write(graph, tabs), [graph, tabs]);
+    const written = useRef(tabs.tabs);
+    useEffect(() => {
+        write(graph, tabs, written.current);
+        written.current = tabs.tabs;
+    }, [graph, tabs]);
     return [tabs, setTabs];
 }

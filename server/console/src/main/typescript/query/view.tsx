@@ -1,10 +1,11 @@
 /** Queries on one graph: editor, table, drawing and plan. */
-import { type ReactNode, Suspense, lazy, useEffect, useEffectEvent, useRef, useState } from "react";
+import { type KeyboardEvent, type ReactNode, Suspense, lazy, useEffect, useEffectEvent, useRef, useState } from "react";
 import { Download, ListTree, Play, Plus, Square, Table2, Waypoints, X } from "lucide-react";
 import type { QueryCheck, Schema } from "hedgerow-client/api";
 import { client, useSchema } from "../base/data";
 import { count, milliseconds, plural, totals } from "../base/format";
-import { Button, Chip, CopyButton, Failure, Segments } from "../base/parts";
+import { Button, Chip, CopyButton, Failure, Segments, dropSecondClick } from "../base/parts";
+import { hasPassword } from "../base/passwords";
 import { PickerButton } from "../base/picker";
 import { type Place, type Result as Shown, address, rename } from "../base/place";
 import { captionProperty } from "../base/values";
@@ -53,7 +54,7 @@ function TabList({ tabs, change, onClose }: TabOptions) {
             return { tabs: [...before.tabs, tab], open: tab.id };
         });
     return (
-        <div className="query-tabs">
+        <div className="query-tabs" onClickCapture={dropSecondClick}>
             {tabs.tabs.map((tab) => (
                 <span key={tab.id} className={tab.id === tabs.open ? "open" : ""}>
                     <button
@@ -199,10 +200,18 @@ function ResultBar({
                     <span>Export</span>
                 </PickerButton>
             )}
-            <CopyButton text={() => linkTo(place, result)}>Copy link</CopyButton>
+            {!hasPassword(result.query.cypher) && <CopyButton text={() => linkTo(place, result)}>Copy link</CopyButton>}
             {error && <Failure error={new Error(`Cannot export the rows: ${error.message}`)} />}
         </div>
     );
+}
+
+/** Keys that are held down must not run a write again and again. */
+function dropHeldRun(event: KeyboardEvent): void {
+    if (event.repeat && event.key === "Enter" && (event.ctrlKey || event.metaKey)) {
+        event.preventDefault();
+        event.stopPropagation();
+    }
 }
 
 /** The address of what a tab shows. */
@@ -350,11 +359,11 @@ export default function QueryView({ place }: { place: QueryPlace }) {
                             writes={checked?.writes ?? false}
                         />
                         {results.some((each) => each.running) ? (
-                            <Button onClick={stop}>
+                            <Button onClickCapture={dropSecondClick} onClick={stop}>
                                 <Square /> Stop
                             </Button>
                         ) : (
-                            <Button primary onClick={runNow}>
+                            <Button primary onClickCapture={dropSecondClick} onClick={runNow}>
                                 <Play /> Run <kbd>Ctrl ↵</kbd>
                             </Button>
                         )}
@@ -364,7 +373,7 @@ export default function QueryView({ place }: { place: QueryPlace }) {
                 <AtPicker graph={graph} branch={tab.branch} moment={tab.moment} onChange={travel} />
             </Bar>
             <TabList tabs={tabs} change={changeTabs} onClose={runner.forget} />
-            <div className="editor-frame">
+            <div className="editor-frame" onKeyDownCapture={dropHeldRun}>
                 <Suspense fallback={<pre className="editor-text">{tab.text}</pre>}>
                     <Editor
                         key={tab.id}

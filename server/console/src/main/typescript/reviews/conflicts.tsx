@@ -255,7 +255,9 @@ function OpenConflict({
                         }
                         choose={() => setTake(side)}
                     >
-                        {(rivals ? rival : shown)(conflict, conflict[side].value)}
+                        {field?.type === "Json"
+                            ? editable("Json", conflict[side].value) || "null"
+                            : (rivals ? rival : shown)(conflict, conflict[side].value)}
                     </SideButton>
                 ))}
             </div>

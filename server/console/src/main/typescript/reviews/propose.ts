@@ -19,11 +19,40 @@ export async function newBranch(graph: string, from: string, kind: string): Prom
 }
 
 /**
- * Opens the review of a change.
+ * Makes a change on a new branch, and returns its name. If the change fails, the branch is deleted.
  *
  * @param kind begins the name of the new branch
- * @param change changes the new branch; if it fails, the branch is deleted
  */
+export async function onNewBranch(
+    graph: string,
+    parent: string,
+    kind: string,
+    change: (branch: string) => Promise<unknown>,
+): Promise<string> {
+    const branch = await newBranch(graph, parent, kind);
+    try {
+        await change(branch);
+        return branch;
+    } catch (failure) {
+        if (!(failure instanceof OutcomeUnknown)) {
+            await write("DELETE", branchPath(graph, branch));
+        }
+        throw failure;
+    }
+}
+
+export async function openReview(
+    graph: string,
+    from: string,
+    into: string,
+    message: string,
+    key?: string,
+): Promise<void> {
+    const { id } = await write<{ id: string }>("POST", reviewPath(graph), { from, into, message }, key);
+    go({ view: "review", graph, id });
+}
+
+/** Makes a change {@link onNewBranch}, and opens its review. */
 export async function propose(
     graph: string,
     into: string,
@@ -31,19 +60,5 @@ export async function propose(
     message: string,
     change: (branch: string) => Promise<unknown>,
 ): Promise<void> {
-    const from = await newBranch(graph, into, kind);
-    try {
-        await change(from);
-    } catch (failure) {
-        if (!(failure instanceof OutcomeUnknown)) {
-            await write("DELETE", branchPath(graph, from));
-        }
-        throw failure;
-    }
-    await openReview(graph, from, into, message);
-}
-
-export async function openReview(graph: string, from: string, into: string, message: string): Promise<void> {
-    const { id } = await write<{ id: string }>("POST", reviewPath(graph), { from, into, message });
-    go({ view: "review", graph, id });
+    await openReview(graph, await onNewBranch(graph, into, kind, change), into, message);
 }

@@ -29,6 +29,8 @@ async function change(shown: Release, body: ChangeRelease): Promise<void> {
 /** The field names a commit, so one that arrives later is not released unseen. */
 function Promotion({ of, onClose }: { of: Release; onClose: () => void }) {
     const [head] = useState(of.freshness.head);
+    // the release that the user saw, until a refusal has reported another one
+    const [seen, setSeen] = useState<Release | null>(of);
     const override = useOverride("release it");
     return (
         <FormDialog
@@ -36,7 +38,9 @@ function Promotion({ of, onClose }: { of: Release; onClose: () => void }) {
             submit={of.release ? "Promote" : "Pin"}
             onSubmit={(form) =>
                 override.send(form, (reason) =>
-                    change(of, { action: "promote", commit: typed(form, "commit"), reason }),
+                    change(seen ?? of, { action: "promote", commit: typed(form, "commit"), reason }).finally(() =>
+                        setSeen(null),
+                    ),
                 )
             }
             onClose={onClose}
@@ -83,7 +87,9 @@ function Actions({ of }: { of: Release }) {
                 >
                     <p>
                         Readers see <code>{short(release.previous)}</code> instead of{" "}
-                        <code>{short(release.commit)}</code>. The branch keeps all commits.
+                        <code>{short(release.commit)}</code>.{" "}
+                        {release.previous > release.commit && <b>That is a later commit, so this undoes a rollback.</b>}{" "}
+                        The branch keeps all commits.
                     </p>
                 </Confirm>
             )}

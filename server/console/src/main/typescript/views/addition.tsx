@@ -1,6 +1,6 @@
 /** Adds an optional property or a relationship type to the schema of a branch. */
 import type { Schema, SchemaPlan } from "hedgerow-client/api";
-import { graphPath, useMay } from "../base/data";
+import { graphPath, useBranch, useMay } from "../base/data";
 import { go } from "../base/place";
 import { write } from "../base/write";
 import { Field, FormButton } from "../form";
@@ -45,6 +45,12 @@ function Addition({ graph, branch, schema, chosen, choose, kind }: Options & { k
 
 export function AdditionButtons(options: Options) {
     const mayChange = useMay(options.graph, options.branch, "schema");
+    const isProtected = useBranch(options.graph, options.branch).data?.protected;
+    if (!mayChange && isProtected) {
+        return (
+            <p className="muted">{options.branch} is protected. Change its schema on another branch, and merge that.</p>
+        );
+    }
     if (!mayChange || options.schema.open || options.schema.nodes.length === 0) return null;
     return (
         <div className="row additions">

@@ -9,6 +9,7 @@ import { Page } from "../frame";
 import { ImportButton, importFiles } from "../imports/files";
 import { edgePattern, name } from "../query/names";
 import { CommitRow } from "./commits";
+import { DeleteGraph } from "./deletion";
 import { Picture } from "./picture";
 import { SourceCard } from "./source";
 import { useOpenReviews } from "../reviews/data";
@@ -176,6 +177,7 @@ export function GraphView({ graph }: { graph: string }) {
                     </div>
                 )}
             </Loaded>
+            {summary.data && <DeleteGraph graph={summary.data} />}
         </Page>
     );
 }
