@@ -59,6 +59,11 @@ public interface RowSource extends AutoCloseable {
         return List.of();
     }
 
+    /** After the last row: what was left out or is in doubt, without the name of the input. */
+    default List<String> notes() {
+        return List.of();
+    }
+
     /** The number of bytes that were read so far, including the read-ahead buffer. */
     long bytesRead();
 

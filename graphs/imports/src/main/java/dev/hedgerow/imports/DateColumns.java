@@ -4,6 +4,7 @@ import dev.hedgerow.files.Parquet;
 import dev.hedgerow.files.RowSource;
 import dev.hedgerow.files.SourceLocation;
 import dev.hedgerow.imports.column.ColumnProfile;
+import dev.hedgerow.imports.column.ValueFormat;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import java.time.DateTimeException;
@@ -43,7 +44,8 @@ final class DateColumns {
     /**
      * @param iso throws DateTimeException
      */
-    private record Format(String pattern, String advice, UnaryOperator<String> iso) {}
+    private record Format(
+            String pattern, String advice, boolean hasTime, UnaryOperator<String> iso) {}
 
     private final String path;
     private final Map<String, Format> formats = new TreeMap<>();
@@ -71,7 +73,8 @@ final class DateColumns {
             }
         }
         if (file.dialect().timeZone().isPresent()) {
-            var local = new Format("", "", utc -> utc.substring(0, utc.length() - "Z".length()));
+            var local =
+                    new Format("", "", true, utc -> utc.substring(0, utc.length() - "Z".length()));
             plain.declaredTypes()
                     .forEach((column, type) -> {
                         if (type.equals(Parquet.LOCAL_TIMES)) {
@@ -86,6 +89,7 @@ final class DateColumns {
             return new Format(
                     pattern,
                     "excel reads the whole numbers from 61 on, and excel-time also fractions",
+                    pattern.endsWith("time"),
                     text -> serial(text, pattern.endsWith("time")));
         }
         try {
@@ -101,6 +105,7 @@ final class DateColumns {
             return new Format(
                     pattern,
                     "M is the month, m the minute, and h needs a for AM or PM",
+                    hasTime,
                     text -> iso(parser.parse(text), hasTime));
         } catch (IllegalArgumentException e) {
             throw HedgerowException.causedBy(
@@ -127,6 +132,13 @@ final class DateColumns {
                     ? null
                     : format.iso().apply(cell.toString().strip());
         } catch (DateTimeException e) {
+            // Of the times in ISO 8601, this format has those with an offset.
+            String text = cell.toString().strip();
+            if (format.hasTime()
+                    && text.contains("-")
+                    && ValueFormat.DOTS_TIME.parse(text) instanceof String time) {
+                return time;
+            }
             throw HedgerowException.causedBy(
                     e,
                     Failure.ROWS_INVALID,

@@ -81,11 +81,14 @@ final class GraphFiles {
                         "%s declares its types, keys and references: leave out its mappings, date formats and time zone, and edit the schema instead"
                                 .formatted(file.name()));
             }
-            file.scanRows((row, _) -> {
-                if (row instanceof Row.NodeRow values) {
-                    index(file, values);
-                }
-            });
+            file.scanRows(
+                            (row, _) -> {
+                                if (row instanceof Row.NodeRow values) {
+                                    index(file, values);
+                                }
+                            })
+                    .notes()
+                    .forEach(problems::note);
         }
         for (InputFile file : files) {
             var bad = new BadRows(file.path());

@@ -461,21 +461,25 @@ public record InputFile(
         return names;
     }
 
+    /**
+     * The bytes that were read, and the {@linkplain RowSource#notes notes} with the file's name.
+     */
+    record Scan(long bytes, List<String> notes) {}
+
     /** Passes every row, and whether it has {@linkplain RowSource#isBroken ended the reading}. */
-    void scanRows(BiConsumer<Row, Boolean> consumer) {
-        var _ =
-                scan(
-                        (part, isBroken) -> {
-                            if (part instanceof RowBatch batch) {
-                                for (int row = 0; row < batch.size(); row++) {
-                                    consumer.accept(batch.row(row), false);
-                                }
-                            } else {
-                                consumer.accept((Row) part, isBroken);
-                            }
-                        },
-                        (_, bytes) -> progress.read(name(), bytes, FileFormat.size(path).orElse(0)),
-                        Optional.empty());
+    Scan scanRows(BiConsumer<Row, Boolean> consumer) {
+        return scan(
+                (part, isBroken) -> {
+                    if (part instanceof RowBatch batch) {
+                        for (int row = 0; row < batch.size(); row++) {
+                            consumer.accept(batch.row(row), false);
+                        }
+                    } else {
+                        consumer.accept((Row) part, isBroken);
+                    }
+                },
+                (_, bytes) -> progress.read(name(), bytes, FileFormat.size(path).orElse(0)),
+                Optional.empty());
     }
 
     /**
@@ -483,16 +487,15 @@ public record InputFile(
      *
      * @param reports gets the rows and bytes so far
      * @param shortRows gets the lines of rows with too few fields, which are invalid without it
-     * @return the bytes that were read
      */
-    long scan(
+    Scan scan(
             BiConsumer<RowSource.Part, Boolean> consumer,
             Position reports,
             Optional<LongConsumer> shortRows) {
         return scan(consumer, reports, shortRows, CHARACTERS_FREE);
     }
 
-    long scan(
+    Scan scan(
             BiConsumer<RowSource.Part, Boolean> consumer,
             Position reports,
             Optional<LongConsumer> shortRows,
@@ -531,7 +534,9 @@ public record InputFile(
                 consumer.accept(replacesNulls ? withNulls(whole) : whole, source.isBroken());
             }
             account.release(ROW_COPIES * longest);
-            return source.bytesRead();
+            return new Scan(
+                    source.bytesRead(),
+                    source.notes().stream().map(note -> name() + ": " + note).toList());
         }
     }
 

@@ -142,7 +142,7 @@ final class Inputs {
                 Violation each = row.violation();
                 String other =
                         row.isMisencoded() && !file.isTyped()
-                                ? "name its encoding (--encoding windows-1252)"
+                                ? "name its encoding (--encoding windows-1252, which applies to all CSV files without a byte order mark)"
                                 : bad.canSkip() ? "skip such rows (--skip-bad-rows)" : "";
                 violations.add(
                         new Violation(

@@ -70,7 +70,7 @@ record Spool(InputFile file, Path path, Spool.Totals all) {
         long[] footnote = {0};
         var dates = new DateColumns(file);
         try (BatchWriter writer = ConvertedBytes.batches(path, file.name())) {
-            long bytes =
+            var scan =
                     file.scan(
                             (raw, isBroken) -> {
                                 ConvertedBytes.check();
@@ -104,7 +104,8 @@ record Spool(InputFile file, Path path, Spool.Totals all) {
                                                     all.expectedBytes),
                             Optional.of(
                                     line -> problems.add(RowProblem.Kind.SHORT_ROW, file, line)));
-            all.add(rows[0], bytes);
+            all.add(rows[0], scan.bytes());
+            scan.notes().forEach(problems::note);
         }
         if (footnote[0] > 0 && !file.isTyped()) {
             problems.note(

@@ -120,14 +120,15 @@ final class TableProfile {
         first.dialect()
                 .dayFirst()
                 .ifPresent(order -> columns.values().forEach(column -> column.setDayFirst(order)));
-        first.dialect()
-                .timeZone()
-                .ifPresent(zone -> columns.values().forEach(column -> column.setZone(zone)));
         if (hasSemicolons(first, columns.keySet())) {
             columns.values().forEach(ColumnProfile::expectComma);
         }
         shareDecimalMark(columns.values(), first.decimalMark());
         var table = new TableProfile(type, spools, columns, rows[0]);
+        first.dialect()
+                .timeZone()
+                .ifPresent(zone ->
+                        columns.values().forEach(column -> column.setZone(zone, table.name())));
         first.choice()
                 .references()
                 .forEach((name, target) ->
@@ -396,8 +397,18 @@ final class TableProfile {
 
     /** The column whose values identify the rows, if there is one. */
     Optional<ColumnProfile> key() {
+        boolean isFirstUnique =
+                columns.values().stream()
+                        .limit(1)
+                        .anyMatch(first -> canBeKey(first) && first.repeated() == 0);
         return columns.values().stream()
                 .filter(this::canBeKey)
+                // Beside a unique first column, a repeated sku or code is that of something else.
+                .filter(column ->
+                        !isFirstUnique
+                                || column.repeated() == 0
+                                || isOwn(column)
+                                || WordNames.words(column.name()).equals(List.of("id")))
                 .filter(column -> score(column) > 0)
                 .max(Comparator.comparingInt(this::score).thenComparing(this::isEarlier));
     }

@@ -251,6 +251,108 @@ class FileVariantsTest {
                 .doesNotContain("excel");
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "name;price;tax/Tea;4,50;7%/Dim Sum;6,90;7%/Colgate Total;2,49;19%",
+                "name;price/Tea;4,50/Dim Sum;4,50",
+                "name;stock;price/Tea;1;4,50/Cup;2;12,00/Dim Sum;3;6,90",
+                "name;stock;price/Tea;0;4,50/Cup;0;12,00/Dim Sum;0;",
+                "name;price/Tea;4,50/Cup;12,00/Dim Sum;16,51",
+                "name;stock/Dim Sum;1/Tea;2/Cup;3"
+            })
+    void labelWithAWordForTotalsIsDataWithoutTheSum(String lines) throws IOException {
+        String text = lines.replace('/', '\n');
+        String kept = result(text, dialect(0, false, Map.of()));
+
+        assertThat(kept).contains("\"Dim Sum\"");
+        assertThat(result(text, Dialect.DEFAULT)).isEqualTo(kept);
+        assertThat(result(text, dialect(0, true, Map.of()))).isEqualTo(kept);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "Total|4,50|12,00|99",
+                "Summe netto|9,00 €|1.049,99 €|1.058,99 €",
+                "Total (2 items)|$1,200.50|-$0.50|$1,200",
+                "North Total|EUR 3|EUR 4|EUR 7"
+            })
+    void rowOfTotalsIsQuotedWhenRejectedOrSkipped(String label, String a, String b, String sum)
+            throws IOException {
+        String rows = "name;price\nTea;%s\nDim Sum;%s\n".formatted(a, b);
+        String text = rows + label + ";" + sum + "\n";
+
+        assertThat(result(text, Dialect.DEFAULT))
+                .contains("members.csv:4", "'" + label + "'", "--skip-totals");
+        assertThat(result(text, dialect(0, true, Map.of())))
+                .isEqualTo(
+                        "members.csv: skipped 1 row of totals: '%s' in line 4".formatted(label)
+                                + result(rows, Dialect.DEFAULT));
+    }
+
+    @Test
+    void subtotalsAddUpTheirGroupOrAllRows() throws IOException {
+        String text =
+                "area,n\nNorth,5\nNorth Total,5\nEast,3\nWest,4\nRest Total,7\nTotal of all,12\nSum,12\n";
+
+        assertThat(result(text, dialect(0, true, Map.of())))
+                .contains(
+                        "skipped 4 rows of totals: 'North Total' in line 3, 'Rest Total' in line 6, 'Total of all' in line 7, …");
+    }
+
+    @Test
+    void lastRowWithTheSumsGetsANoteWhateverItsLabel() throws IOException {
+        String text = "name;price\nTea;4,50\nCup;12,00\nTotaal;16,50\n";
+
+        assertThat(result(text, Dialect.DEFAULT))
+                .contains(
+                        "members.csv: the last row, 'Totaal' in line 4, has the sums",
+                        "\"Totaal\"");
+        assertThat(result(text + "Pot;1,00\n", Dialect.DEFAULT)).doesNotContain("sums");
+        assertThat(result(text, dialect(0, false, Map.of()))).doesNotContain("sums");
+    }
+
+    @Test
+    void uniqueFirstColumnIsTheKeyRatherThanARepeatedCode() throws IOException {
+        assertThat(result("order_id,sku,qty\n1,T1,2\n2,K1,1\n3,C1,3\n4,C1,1\n", Dialect.DEFAULT))
+                .contains("\"order_id\":3", "\"order_id\":4")
+                .doesNotContain("REPEATED_KEY");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "15.03.2026 09:05, 25.10.2026 02:30,",
+        "15/03/2026 09:05, 25/10/2026 02:30,",
+        "3/15/2026 9:05 AM, 10/25/2026 2:30 AM,",
+        "15-Mar-26 9:05, 25-Oct-26 2:30, dd-MMM-yy H:mm",
+        "46096.37847, 46320.104167, excel-time"
+    })
+    void repeatedTimeCanBeWrittenWithItsOffset(String time, String twice, @Nullable String pattern)
+            throws IOException {
+        String text = "id,seen\n1," + time + "\n2,";
+        String advised = "2026-10-25T02:30+02:00";
+        Dialect berlin =
+                in("Europe/Berlin")
+                        .with(List.of(), pattern == null ? Map.of() : Map.of("seen", pattern));
+
+        assertThat(result(text + advised, berlin))
+                .contains("2026-03-15T08:05:00Z", "2026-10-25T00:30:00Z");
+        assertThat(result(text + twice, berlin)).contains("seen of members.csv", advised);
+    }
+
+    @Test
+    void vatIsANumberOnlyWithAPercentSignOrCurrency() throws IOException {
+        String rates = "id,vat\n1,7%\n2,19%\n";
+
+        assertThat(result(rates, Dialect.DEFAULT))
+                .isEqualTo(
+                        result(rates.replace("vat", "tax"), Dialect.DEFAULT).replace("tax", "vat"));
+        assertThat(result("id,vat\n1,123456789\n", Dialect.DEFAULT)).contains("\"123456789\"");
+    }
+
     @Test
     void cleanFileHasItsValues() throws IOException {
         assertThat(result(CSV, Dialect.DEFAULT).replace('"', '\''))
@@ -277,7 +379,8 @@ class FileVariantsTest {
         String dates = CSV.replaceAll(DAY, "$3/$4/$2");
         String clean = result(CSV, Dialect.DEFAULT);
 
-        assertThat(result(report, dialect(1, true, Map.of()))).isEqualTo(clean);
+        assertThat(result(report, dialect(1, true, Map.of())))
+                .isEqualTo("members.csv: skipped 1 row of totals: 'Total' in line 7" + clean);
         assertThat(
                         result(
                                 dates,
@@ -294,7 +397,7 @@ class FileVariantsTest {
                         result(
                                 CSV.replace("\n3", "\nNorth Total,,100.6,,,\n3"),
                                 dialect(0, true, Map.of())))
-                .isEqualTo(clean);
+                .isEqualTo("members.csv: skipped 1 row of totals: 'North Total' in line 4" + clean);
         assertThat(
                         result(
                                 CSV.replace("2026-03-15,", "46096,")

@@ -127,9 +127,17 @@ final class FileOptions {
 
     /** The files with these options. */
     List<InputFile> apply(List<InputFile> files) {
+        // A mark contradicts --encoding only if there is no other file that the option can mean.
+        boolean hasUnmarked =
+                encoding != null
+                        && files.stream()
+                                .anyMatch(file ->
+                                        dialect(file, files, false).encoding().isPresent()
+                                                && !file.hasByteOrderMark());
         List<InputFile> applied =
                 files.stream()
-                        .map(file -> file.with(choice(file, files), dialect(file, files)))
+                        .map(file ->
+                                file.with(choice(file, files), dialect(file, files, hasUnmarked)))
                         .toList();
         if (isForCsv() && applied.stream().allMatch(InputFile::isTyped)) {
             throw UsageErrors.of(
@@ -138,10 +146,12 @@ final class FileOptions {
         return applied;
     }
 
-    private Dialect dialect(InputFile file, List<InputFile> files) {
+    private Dialect dialect(InputFile file, List<InputFile> files, boolean hasUnmarked) {
         var shared =
                 new Dialect(
-                        Optional.ofNullable(encoding).map(Dialect::charset),
+                        Optional.ofNullable(encoding)
+                                .map(Dialect::charset)
+                                .filter(_ -> !hasUnmarked || !file.hasByteOrderMark()),
                         Optional.ofNullable(separator).map(Dialect::separatorOf),
                         Optional.ofNullable(header),
                         List.of(),

@@ -42,13 +42,16 @@ final class GraphCreation {
         }
         var rules = context.rules();
         Optional<Schema> edited = context.editedSchema();
+        // An error of the proposal can ask to edit this file.
+        if (edited.isPresent() && !session.json()) {
+            session.terminal()
+                    .out()
+                    .printf("Using the schema of %s%n%n", context.schemaFile())
+                    .flush();
+        }
         FileProposal proposal = upload.propose(false, edited);
         upload.keepRejected(proposal);
         if (!session.json()) {
-            edited.ifPresent(_ ->
-                    session.terminal()
-                            .out()
-                            .printf("Using the schema of %s%n%n", context.schemaFile()));
             new ProposalText(session).print(proposal);
         } else if (rules.showsPreview()) {
             var result = ImportResult.of(context.address().graph(), proposal, List.of());
@@ -80,7 +83,16 @@ final class GraphCreation {
         if (!edited) {
             Files.writeString(file, text);
         }
-        Import.LoadedImport loaded = upload.create(text);
+        Import.LoadedImport loaded;
+        try {
+            loaded = upload.create(text);
+        } catch (RuntimeException e) {
+            // The next run would take it for the user's schema, and reject another --key.
+            if (!edited) {
+                Files.deleteIfExists(file);
+            }
+            throw e;
+        }
         if (session.json()) {
             var result = ImportResult.of(name, proposal, List.copyOf(queries(proposal).keySet()));
             return session.answer(result.with(loaded), _ -> {});

@@ -66,13 +66,15 @@ final class CsvErrors {
                                 : "put a field that contains a comma or a line break in quotes"));
     }
 
-    static Row.BadRow totals(SourceLocation sourceLocation, long rows) {
+    static Row.BadRow totals(SourceLocation sourceLocation, long rows, String labels) {
         return new Row.BadRow(
                 sourceLocation,
                 new Violation(
                         sourceLocation.toString(),
                         "the row looks like a row of totals"
-                                + (rows == 1 ? "" : "; the file has %,d of them".formatted(rows)),
+                                + (rows == 1 ? "" : "; the file has %,d of them".formatted(rows))
+                                + ": "
+                                + labels,
                         "skip such rows with --skip-totals, or keep them with --no-skip-totals"));
     }
 

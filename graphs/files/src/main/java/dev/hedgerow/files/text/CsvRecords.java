@@ -11,7 +11,6 @@ import dev.hedgerow.files.RawVector;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The fields of the record that was read last, in UTF-8 and without their quotes. */
@@ -22,23 +21,11 @@ final class CsvRecords extends CsvCallbackHandler<CsvRecords> {
 
     static final String TOO_MANY_FIELDS = "too many fields";
 
-    private static final String TOTALS =
-            "((grand |sub-?)?totals?|sum|(zwischen)?summe|gesamt(summe|ergebnis)?)";
-
-    /** Spreadsheets write a subtotal as North Total. */
-    private static final Pattern TOTAL =
-            Pattern.compile("(?is)(.* )?" + TOTALS + "[ :]*|.* Ergebnis");
-
-    /** Total North, but also Total Recall. */
-    private static final Pattern TOTAL_OF = Pattern.compile("(?is)" + TOTALS + ":? .*");
-
-    /** The first or last three letters of these, as {@link #letters} packs them. */
+    /** The first three letters of labels such as Total, as {@link #letters} packs them. */
     private static final int[] TOTAL_LETTERS =
-            Stream.of("tot", "gra", "sub", "sum", "zwi", "ges", "tal", "als", "mme", "amt", "nis")
-                    .mapToInt(word -> letters(word.getBytes(UTF_8), 0))
+            Stream.of("tot", "gra", "sub", "sum", "zwi", "ges")
+                    .mapToInt(word -> letters(word.getBytes(UTF_8)))
                     .toArray();
-
-    private static final Pattern WORD = Pattern.compile("\\p{L}{4}");
 
     private final int[] offsets = new int[Csv.MAX_COLUMNS + 1];
     private final boolean[] quoted = new boolean[Csv.MAX_COLUMNS];
@@ -112,31 +99,18 @@ final class CsvRecords extends CsvCallbackHandler<CsvRecords> {
         return true;
     }
 
-    /**
-     * Whether the first value ends with a word such as Total, and the others are amounts. If it
-     * only begins with one, a field must be empty.
-     */
-    boolean hasTotals() {
-        int label = 0;
-        while (label < size - 1 && isEmpty(label)) {
-            label++;
-        }
-        int end = offsets[label + 1];
-        while (end > 0 && (bytes[end - 1] == ':' || bytes[end - 1] == ' ')) {
-            end--;
-        }
-        if (end < 3 || !(canBeTotal(0) || canBeTotal(end - 3))) {
-            return false;
-        }
-        List<String> values = texts().stream().filter(text -> !text.isEmpty()).toList();
-        return values.size() > 1
-                && (TOTAL.matcher(values.getFirst()).matches()
-                        || (values.size() < size && TOTAL_OF.matcher(values.getFirst()).matches()))
-                && values.stream().skip(1).noneMatch(WORD.asPredicate());
+    /** All fields, each from its {@link #offset} to that of the next. */
+    byte[] buffer() {
+        return bytes;
     }
 
-    private boolean canBeTotal(int at) {
-        int found = letters(bytes, at);
+    int offset(int field) {
+        return offsets[field];
+    }
+
+    /** Spares most records the patterns of {@link CsvTotals}. */
+    boolean beginsLikeTotal() {
+        int found = letters(bytes);
         for (int each : TOTAL_LETTERS) {
             if (each == found) {
                 return true;
@@ -145,8 +119,8 @@ final class CsvRecords extends CsvCallbackHandler<CsvRecords> {
         return false;
     }
 
-    private static int letters(byte[] text, int at) {
-        return (text[at] << 16 | text[at + 1] << 8 | text[at + 2]) | 0x202020;
+    private static int letters(byte[] text) {
+        return (text[0] << 16 | text[1] << 8 | text[2]) | 0x202020;
     }
 
     /** Appends empty fields up to this number. */

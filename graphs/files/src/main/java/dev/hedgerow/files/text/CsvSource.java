@@ -44,10 +44,7 @@ public final class CsvSource extends BatchSource implements StreamSource {
     /** The lines above the table that are still to be skipped. */
     private int above;
 
-    /** The number of records with totals, and the line of the first. */
-    private long totals;
-
-    private long firstTotals;
+    private final CsvTotals totals = new CsvTotals();
 
     /** A bad row, which follows the batch that it has ended. */
     private Row.@Nullable BadRow pending;
@@ -196,8 +193,8 @@ public final class CsvSource extends BatchSource implements StreamSource {
                         new Violation(
                                 new SourceLocation(name(), 1).toString(),
                                 "the file has no header line"));
-            } else if (totals > 0) {
-                end(CsvErrors.totals(new SourceLocation(name(), firstTotals), totals));
+            } else if (options.skipTotals().isEmpty()) {
+                totals.error(name()).ifPresent(this::end);
             }
             return;
         }
@@ -212,18 +209,25 @@ public final class CsvSource extends BatchSource implements StreamSource {
             readHeader(record);
             return;
         }
-        boolean hasTotals = options.skipTotals().orElse(true) && record.hasTotals();
-        if (hasTotals && options.skipTotals().isPresent()) {
+        if (isSkipped(record)) {
             return;
-        }
-        if (hasTotals && totals++ == 0) {
-            firstTotals = record.line();
         }
         if (isSheet && plan.isShort(record)) {
             options.shortRows().orElseThrow().accept(record.line());
             record.pad(plan.width());
         }
         pending = plan.add(record);
+    }
+
+    private boolean isSkipped(CsvRecords record) {
+        return options.skipTotals().orElse(true)
+                && totals.add(record)
+                && options.skipTotals().isPresent();
+    }
+
+    @Override
+    public List<String> notes() {
+        return totals.notes();
     }
 
     /** Returns whether the file has that many lines. */
@@ -277,7 +281,7 @@ public final class CsvSource extends BatchSource implements StreamSource {
                 mapping, header, place, column -> CsvPlan.hasOwnName(header, column))) {
             case TablePlan.Made(TablePlan made) -> {
                 plan = new CsvPlan(mapping, header, made);
-                pending = columns.isPresent() ? plan.add(first) : null;
+                pending = columns.isPresent() && !isSkipped(first) ? plan.add(first) : null;
             }
             case TablePlan.Refused(Violation violation) -> end(first.line(), violation);
         }

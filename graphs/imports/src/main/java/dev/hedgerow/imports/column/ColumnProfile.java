@@ -132,6 +132,7 @@ public final class ColumnProfile {
     private boolean hasFewValues;
     private boolean hasLocalTimes;
     private Optional<ZoneId> zone = Optional.empty();
+    private String place = "";
     private boolean expectsComma;
     private boolean contradictsMark;
     private Optional<ColumnFormat> earlier = Optional.empty();
@@ -145,9 +146,6 @@ public final class ColumnProfile {
         ImportResources.account().reserve(PROFILE_BYTES + 2L * name.length());
         this.name = name;
         isNamedAsText = WordNames.words(name).stream().anyMatch(TEXT_NAMES::contains);
-        if (isNamedAsText) {
-            formats.retainAll(EnumSet.of(ValueFormat.JSON, ValueFormat.TEXT));
-        }
     }
 
     /** A virtual column of {@link CompositeKey}s. Only its parts have statistics. */
@@ -261,6 +259,10 @@ public final class ColumnProfile {
     }
 
     private void keepFormats(Object value) {
+        // under vat, 19% is a rate and 123456789 an identifier
+        if (isNamedAsText && formats.size() > 1 && Amounts.currency(value.toString()).isEmpty()) {
+            formats.retainAll(EnumSet.of(ValueFormat.JSON, ValueFormat.TEXT));
+        }
         // most numbers are short, and fit every format of numbers
         if (isShortNumber(value)) {
             formats.retainAll(NUMBERS);
@@ -405,7 +407,9 @@ public final class ColumnProfile {
 
     /** Whether all values are like 01/02/2026, which can begin with the day or the month. */
     public boolean hasUnclearDates() {
-        return values > 0 && formats.stream().filter(MOMENTS::contains).count() > 1;
+        // Times with an offset have every format of times.
+        return !formats.contains(ValueFormat.DATE_TIME)
+                && formats.stream().filter(MOMENTS::contains).count() > 1;
     }
 
     /** Decides what 01/02/2026 is. */
@@ -415,7 +419,8 @@ public final class ColumnProfile {
     }
 
     /** Sets the zone of the times without an offset, which are otherwise those of UTC. */
-    public void setZone(ZoneId local) {
+    public void setZone(ZoneId local, String table) {
+        place = name + " of " + table;
         zone = Optional.of(local);
     }
 
@@ -430,7 +435,7 @@ public final class ColumnProfile {
 
     /** See {@link Moments#inZone}. */
     public @Nullable Object zoned(@Nullable Object cell, @Nullable Object value) {
-        return zone.isEmpty() ? value : Moments.inZone(zone.get(), name, cell, value);
+        return zone.isEmpty() ? value : Moments.inZone(zone.get(), place, cell, value);
     }
 
     /**

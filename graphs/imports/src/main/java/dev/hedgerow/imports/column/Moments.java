@@ -119,7 +119,10 @@ final class Moments {
         Matcher parts = SPREADSHEET.matcher(text);
         String date = parts.matches() ? parse(dateFormat, parts.group(1)) : null;
         if (date == null) {
-            return null;
+            // Only ISO 8601 can name a time that a zone repeats, so it is valid beside any format.
+            return isLikeIso(text) && text.charAt("2026".length()) == '-' && !isLocal(text)
+                    ? time(text)
+                    : null;
         }
         int hour = Integer.parseInt(parts.group(2));
         if (parts.group(4) != null) {
@@ -153,8 +156,8 @@ final class Moments {
         if (offsets.size() != 1) {
             throw HedgerowException.of(
                     Failure.ROWS_INVALID,
-                    "A time in the column %s must occur exactly once in %s, got '%.100s', when the clocks change: write it in ISO 8601 with its offset, or give the zone as an offset such as +01:00"
-                            .formatted(column, zone, text));
+                    "A time in the column %s must occur exactly once in %s, got '%.100s', when the clocks change: write it in ISO 8601 with its offset, such as %s, or give the zone as an offset such as +01:00"
+                            .formatted(column, zone, text, local.atZone(zone).toOffsetDateTime()));
         }
         return local.toInstant(offsets.getFirst()).toString();
     }

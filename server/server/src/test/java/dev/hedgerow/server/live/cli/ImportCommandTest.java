@@ -130,6 +130,44 @@ class ImportCommandTest {
     }
 
     @Test
+    void encodingLeavesOutTheFilesWithAMarkAmongOthers() throws IOException {
+        String marked = file("mixed/towns.csv", "\uFEFFid,name\n1,Köln\n").toString();
+        Path latin = file("mixed/people.csv", "");
+        Files.writeString(latin, "id,name\n1,Müller\n", StandardCharsets.ISO_8859_1);
+
+        assertThat(run("import", "mixed", marked, "--encoding=windows-1252", "--yes")).isNotZero();
+        assertThat(output()).contains("byte order mark");
+        assertThat(
+                        run(
+                                "import",
+                                "mixed",
+                                marked,
+                                latin.toString(),
+                                "--encoding=windows-1252",
+                                "--yes"))
+                .as(this::output)
+                .isZero();
+        out.reset();
+        assertThat(run("query", "mixed", "MATCH (n) RETURN n.name", "--format", "csv")).isZero();
+        assertThat(output().lines().skip(1)).containsExactlyInAnyOrder("Köln", "Müller");
+    }
+
+    @Test
+    void failedImportLeavesNoSchemaFileAndAConflictNamesOne() throws IOException {
+        String rows = file("twice/items.csv", "id,name\n1,Tea\n1,Cup\n").toString();
+
+        assertThat(run("import", "twice", rows, "--yes")).isNotZero();
+        assertThat(Path.of("twice.pg")).doesNotExist();
+
+        Files.writeString(Path.of("twice.pg"), "node Item { id: I64 @key\n name: String? }");
+        out.reset();
+        assertThat(run("import", "twice", rows, "--key", "items=name", "--yes")).isNotZero();
+        assertThat(output()).contains("Edit the schema file", "twice.pg");
+        assertThat(run("import", "twice", rows, "--yes")).isNotZero();
+        assertThat(Path.of("twice.pg")).exists();
+    }
+
+    @Test
     void datasetRemembersTitlesTotalsAndDateFormats() throws IOException {
         String text = "Shops\nid,opened,staff\n1,3/15/26,2\n2,11/2/25,3\nTotal,,5\n";
         String shops = file("report/shops.csv", text).toString();
@@ -159,7 +197,9 @@ class ImportCommandTest {
                 .as(this::output)
                 .isZero();
         file("report/shops.csv", text.replace("11/2/25", "11/3/25"));
+        out.reset();
         assertThat(run("import", "report", shops, "--yes")).as(this::output).isZero();
+        assertThat(output()).contains("shops.csv: skipped 1 row of totals: 'Total' in line 5");
 
         out.reset();
         assertThat(

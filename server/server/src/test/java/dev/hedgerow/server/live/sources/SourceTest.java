@@ -145,6 +145,8 @@ class SourceTest {
         graph.file("items.csv", "Items\nid,n\n1,11\nTotal,11\n");
         graph.act("resume").await("fresh");
         assertThat(graph.rows(ALL)).containsExactly("1|11");
+        assertThat(graph.source().toString())
+                .contains("skipped 1 row of totals: 'Total' in line 4");
     }
 
     @Test
