@@ -41,7 +41,9 @@ class ReviewCommandsTest {
             String id = found("(?<=review )\\d+", run(server, "review", "open", "shop", "dev"));
             run(server, "review", "resolve", "shop", id, "Item[a.b].price=theirs");
             String shown = run(server, "review", "show", "shop", id);
-            assertThat(shown).contains("Item[a.b].price = theirs", "no conflicts", "--if-version");
+            assertThat(shown)
+                    .contains(
+                            "Item[a.b].price = the version of dev", "no conflicts", "--if-version");
 
             run(server, "query", "shop@dev", "CREATE (:Item {id: 'unseen', price: 0})");
             Result stale =

@@ -60,8 +60,8 @@ final class ReviewConformanceTest {
                     // An open review has the chosen value beside its conflict.
                     new Expected(
                             "resolution",
-                            ".price = theirs",
-                            "price = theirs|1 of 1 conflict resolved.*price 3"));
+                            "price = the version of next",
+                            "price = the version of next|1 of 1 conflict resolved.*price 3"));
     private static final Expected GONE = new Expected("unavailable", "cannot be shown");
 
     private static final String PYTHON =
