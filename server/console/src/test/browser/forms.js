@@ -329,7 +329,11 @@ const FORMS = [
         check: () => assert.rejects(api("GET", "/v1/tokens/self", undefined, token.token)),
     },
     {
-        before: async () => (transaction = await post("/transactions")),
+        before: async () => {
+            transaction = await post("/transactions");
+            // without a write, its commit would succeed until the server has noticed the cancellation
+            await post(`/transactions/${transaction.id}/statements`, { number: 1, cypher: "CREATE (:Item {id: 0})" });
+        },
         at: "/queries",
         open: /^Cancel /,
         says: [/loses what it has not committed/],

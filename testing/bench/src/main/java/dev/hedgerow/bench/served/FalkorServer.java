@@ -1,5 +1,6 @@
 package dev.hedgerow.bench.served;
 
+import dev.hedgerow.kernel.Environment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,7 +45,7 @@ final class FalkorServer extends Server {
                 close();
                 throw new IOException("FalkorDB did not start:\n" + Files.readString(log));
             }
-            Thread.sleep(50);
+            Environment.system().clock().sleep(Duration.ofMillis(50));
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.hedgerow.bench.served;
 
 import dev.hedgerow.bench.Report;
+import dev.hedgerow.kernel.Environment;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -47,7 +48,7 @@ abstract class Server implements AutoCloseable {
     final void settle(Duration limit) throws IOException, InterruptedException {
         for (long left = limit.dividedBy(SAMPLE); left > 0; left--) {
             CpuTime before = cpu();
-            Thread.sleep(SAMPLE);
+            Environment.system().clock().sleep(SAMPLE);
             if (cpu().nanosSince(before) < SAMPLE.toNanos() / 10) {
                 return;
             }

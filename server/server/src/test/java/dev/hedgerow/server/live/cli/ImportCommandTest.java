@@ -154,17 +154,17 @@ class ImportCommandTest {
 
     @Test
     void failedImportLeavesNoSchemaFileAndAConflictNamesOne() throws IOException {
-        String rows = file("twice/items.csv", "id,name\n1,Tea\n1,Cup\n").toString();
+        String rows = file("leftover/items.csv", "id,name\n1,Tea\n1,Cup\n").toString();
 
-        assertThat(run("import", "twice", rows, "--yes")).isNotZero();
-        assertThat(Path.of("twice.pg")).doesNotExist();
+        assertThat(run("import", "leftover", rows, "--yes")).isNotZero();
+        assertThat(Path.of("leftover.pg")).doesNotExist();
 
-        Files.writeString(Path.of("twice.pg"), "node Item { id: I64 @key\n name: String? }");
+        Files.writeString(Path.of("leftover.pg"), "node Item { id: I64 @key\n name: String? }");
         out.reset();
-        assertThat(run("import", "twice", rows, "--key", "items=name", "--yes")).isNotZero();
-        assertThat(output()).contains("Edit the schema file", "twice.pg");
-        assertThat(run("import", "twice", rows, "--yes")).isNotZero();
-        assertThat(Path.of("twice.pg")).exists();
+        assertThat(run("import", "leftover", rows, "--key", "items=name", "--yes")).isNotZero();
+        assertThat(output()).contains("Edit the schema file", "leftover.pg");
+        assertThat(run("import", "leftover", rows, "--yes")).isNotZero();
+        assertThat(Path.of("leftover.pg")).exists();
     }
 
     @Test
