@@ -23,8 +23,8 @@ LANGUAGES = {
     "java": {".java"},
 }
 TEST = re.compile(r"^testing/|(^|/)(tests?/|test_[^/]*$|conftest\.py$)|\.test\.\w+$")
-#: Error Prone accepts all Java files of this commit.
-CLEAN_COMMIT = "7e3aff5503922437fdbdfa4b3bc102819439c92b"
+#: Error Prone accepts all Java tests of this commit.
+CLEAN_COMMIT = "2547b6408b4ab5412b930dd5b79e3797273f0801"
 
 #: The files that a tool leaves out, by the tool's name.
 Exemptions = dict[str, set[Path]]
@@ -63,7 +63,7 @@ def read_exemptions() -> Exemptions:
     return exemptions
 
 
-def unchanged_java_files() -> set[Path]:
+def unchanged_java_tests() -> set[Path]:
     """Those that are as in the clean commit. Without Git or that commit, there are none."""
 
     def git(*words: str) -> set[str]:
@@ -74,7 +74,7 @@ def unchanged_java_files() -> set[Path]:
         unchanged = git("ls-tree", "-r") - git("diff", "--no-renames", "--relative")
     except (OSError, subprocess.CalledProcessError):
         return set()
-    return {Path(name) for name in unchanged if name.endswith(".java")}
+    return {Path(name) for name in unchanged if "/src/test/java/" in name}
 
 
 def without(files: list[Path], exempt: set[Path]) -> list[Path]:
@@ -142,12 +142,12 @@ def list_java(files: list[Path], exempt: Exemptions) -> list[bool]:
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("languages", nargs="+", choices=LANGUAGES)
-    parser.add_argument("--quick", action="store_true", help="leave out unchanged Java files")
+    parser.add_argument("--quick", action="store_true", help="leave out unchanged Java tests")
     options = parser.parse_args()
     os.chdir(Path(__file__).resolve().parents[2])
     exempt = read_exemptions()
     if options.quick:
-        exempt["error-prone"] |= unchanged_java_files()
+        exempt["error-prone"] |= unchanged_java_tests()
     files = defaultdict(list)
     for file in all_files():
         files[language_of(file)].append(file)

@@ -146,9 +146,10 @@ final class ConsoleTest {
         assertThat(run("protected.js", PackagedServer.distribution())).endsWith(PASSED);
     }
 
-    private String runForms(String... lastStep) throws IOException {
+    @Test
+    @SystemTier
+    void formsSendOnceAndLoseNothingInABrowser() throws IOException {
         ProcessBuilder browser = browser("forms.js");
-        browser.command().addAll(List.of(lastStep));
         Path archive = Files.createDirectory(folder.resolve("archive"));
         List<String> flags = List.of("--archive-location", archive.toString());
         try (var server =
@@ -158,31 +159,12 @@ final class ConsoleTest {
                         Environment.system(),
                         flags)) {
             server.start();
-            return run(browser, List.of(server));
+            assertThat(run(browser, List.of(server))).endsWith(PASSED);
         }
     }
 
     @Test
     @SystemTier
-    void formsOfBranchesSendOnceAndLoseNothing() throws IOException {
-        assertThat(runForms("Unprotect sends once, and loses nothing")).endsWith(PASSED);
-    }
-
-    @Test
-    @LongTier
-    void allFormsSendOnceAndLoseNothing() throws IOException {
-        assertThat(runForms()).endsWith(PASSED);
-    }
-
-    @Test
-    @SystemTier
-    void valuesAreWrittenExactlyAndOnce() throws IOException {
-        String last = "a commit removes only its own edits, and a reload settles its lost answer";
-        assertThat(run("writers.js", PackagedServer.distribution(), last)).endsWith(PASSED);
-    }
-
-    @Test
-    @LongTier
     void valuesAndEditsOutlastOtherWritersAndLostAnswers() throws IOException {
         assertThat(run("writers.js", PackagedServer.distribution())).endsWith(PASSED);
     }
