@@ -12,6 +12,15 @@ public interface Threads {
     Thread startDedicated(String name, Runnable body);
 
     /**
+     * Starts a virtual thread that runs {@linkplain InlineThread inline} on the calling event loop,
+     * if the JVM allows that. So this call returns only when the thread waits or has left the loop.
+     */
+    default InlineThread startInline(String name, Runnable body) {
+        start(name, body);
+        return InlineThread.NEVER;
+    }
+
+    /**
      * Runs the body at once on a platform thread that later calls with this name use again. This is
      * for frequent, short requests on a socket: a virtual thread wakes several other threads for
      * each wait, and waits itself while queries occupy all carriers.

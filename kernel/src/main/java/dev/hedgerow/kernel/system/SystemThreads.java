@@ -1,5 +1,6 @@
 package dev.hedgerow.kernel.system;
 
+import dev.hedgerow.kernel.InlineThread;
 import dev.hedgerow.kernel.Threads;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -23,6 +24,17 @@ public final class SystemThreads implements Threads {
     @Override
     public Thread start(String name, Runnable body) {
         return Thread.ofVirtual().name(name).start(body);
+    }
+
+    @Override
+    public InlineThread startInline(String name, Runnable body) {
+        return CustomSchedulers.OF_JDK
+                .map(jdk ->
+                        InlineThread.start(
+                                scheduler -> jdk.builder(scheduler).name(name),
+                                jdk.carriers(),
+                                body))
+                .orElseGet(() -> Threads.super.startInline(name, body));
     }
 
     @Override

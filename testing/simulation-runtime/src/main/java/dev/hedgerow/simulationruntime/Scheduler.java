@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Scheduler implements Executor {
     private final Thread carrier = Thread.currentThread();
-    private final Thread.Builder.OfVirtual builder = SchedulerHook.builder(this);
+    private final Thread.Builder builder = SchedulerHook.builder(this);
     private final RandomGenerator random;
     private final Trace trace;
     private final long eventsMax;

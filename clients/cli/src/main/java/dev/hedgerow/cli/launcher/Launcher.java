@@ -167,6 +167,8 @@ final class Launcher {
         // A call into RocksDB pins the carrier of its virtual thread.
         int carriers = Runtime.getRuntime().availableProcessors() + 6;
         add("-Djdk.virtualThreadScheduler.parallelism=" + carriers);
+        // Short requests run on the event loops, as virtual threads with a scheduler of their own.
+        add("--add-opens=java.base/java.lang=ALL-UNNAMED");
         // Jetty would delay the start: it asks JMX for the size of a cache line, and loads all
         // locales.
         add("-Dorg.eclipse.jetty.util.referencesPerCacheLine=16", "-Djava.locale.providers=SPI");
