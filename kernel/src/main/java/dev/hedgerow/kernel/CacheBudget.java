@@ -14,6 +14,8 @@ public enum CacheBudget {
     ROUTES(10),
     /** Rows of tokens, users and policies, outside the control cell. */
     TOKENS(10),
+    /** What tokens, the names of graphs, and branches resolve to: a third for each. */
+    LOOKUPS(12),
     /** Parsed policies, and the grants of users. */
     POLICIES(8),
     /** Wrong passwords, and the addresses from which users have signed in. */

@@ -7,6 +7,9 @@ import java.util.HexFormat;
 
 /** Computes SHA-256. */
 public final class Digests {
+    /** A copy is cheaper than a search for the algorithm among the providers. */
+    private static final MessageDigest SHA_256 = instance();
+
     private Digests() {}
 
     public static byte[] sha256(String text) {
@@ -14,6 +17,14 @@ public final class Digests {
     }
 
     public static MessageDigest sha256() {
+        try {
+            return (MessageDigest) SHA_256.clone();
+        } catch (CloneNotSupportedException _) {
+            return instance();
+        }
+    }
+
+    private static MessageDigest instance() {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {

@@ -44,6 +44,11 @@ public interface ResourceAccount {
      */
     default void pause() {}
 
+    /**
+     * Gives up the CPU slot for good, but keeps the memory: the work has only to send its result.
+     */
+    default void releaseCpu() {}
+
     /** The token that the work counts against; empty if there is none. */
     default String owner() {
         return "";

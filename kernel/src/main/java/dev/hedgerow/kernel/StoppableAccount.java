@@ -31,6 +31,11 @@ public record StoppableAccount(ResourceAccount account, Runnable check) implemen
     }
 
     @Override
+    public void releaseCpu() {
+        account.releaseCpu();
+    }
+
+    @Override
     public void checkpoint() {
         check.run();
         account.checkpoint();

@@ -24,6 +24,7 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.FairShare;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.InlineThread;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.search.SearchIndexes;
 import java.lang.System.Logger.Level;
@@ -175,9 +176,23 @@ public final class GraphVersions {
         return get(graph, at, Optional.empty(), deadline, account);
     }
 
+    /** A version, if {@link #get} would find it in memory and need nothing from the store. */
+    public Optional<GraphVersion> find(GraphId graph, VersionId id) {
+        lock.lock();
+        try {
+            return Optional.ofNullable(cache.find(graph, id.commit(), id.asHead()))
+                    .filter(each ->
+                            each.epoch() == id.epoch()
+                                    && !each.isDamaged()
+                                    && vectors.isComplete(each));
+        } finally {
+            lock.unlock();
+        }
+    }
+
     /**
-     * The same for the head of a branch, which is built from the rows of a load that has just
-     * committed.
+     * {@link #get(Graph, ViewAddress, Deadline, ResourceAccount)} for the head of a branch, which
+     * is built from the rows of a load that has just committed.
      */
     public GraphVersion get(
             Graph graph, FirstLoad load, Deadline deadline, ResourceAccount account) {
@@ -262,6 +277,7 @@ public final class GraphVersions {
             if (cached.isPresent()) {
                 return cached.get();
             }
+            InlineThread.offload();
             if (tryStartTask(task, target)) {
                 return buildAndEndTask(target, task, deadline, account);
             }

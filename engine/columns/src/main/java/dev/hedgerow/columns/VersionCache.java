@@ -173,6 +173,16 @@ final class VersionCache {
         if (entry == null || wanted.commit().isAfter(entry.version.commit())) {
             entry = ofGraph.cached.get(wanted.commit());
         }
+        return use(entry, asHead);
+    }
+
+    /** The same for exactly one commit. */
+    @Nullable GraphVersion find(GraphId graph, CommitTimestamp commit, boolean asHead) {
+        GraphEntries ofGraph = byGraph.get(graph);
+        return ofGraph == null ? null : use(ofGraph.cached.get(commit), asHead);
+    }
+
+    private @Nullable GraphVersion use(@Nullable Entry entry, boolean asHead) {
         if (entry == null) {
             return null;
         }

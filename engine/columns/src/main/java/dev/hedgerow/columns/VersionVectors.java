@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 
 /**
  * Fills the computed vectors of the store into versions. They arrive without commits, so a version
@@ -45,15 +46,22 @@ public final class VersionVectors {
     }
 
     /** Whether a version has every vector that a view has for its texts. */
-    @SuppressWarnings(
-            "ReferenceEquality") // equal tables of different versions would be compared value by
-    // value
     boolean isCurrent(GraphVersion version, GraphView view) {
+        return isCurrent(version, view::vectorGeneration);
+    }
+
+    /** Whether a version lacks no vector, whatever the store has. */
+    boolean isComplete(GraphVersion version) {
+        return isCurrent(version, () -> Long.MAX_VALUE);
+    }
+
+    @SuppressWarnings("ReferenceEquality") // equal tables would be compared value by value
+    private static boolean isCurrent(GraphVersion version, LongSupplier generation) {
         VectorFill fill = version.fill();
         return fill == null
                 ? !isNeeded(version.schema())
                 : fill.tables() == version.tables()
-                        && (fill.gaps().isEmpty() || fill.generation() >= view.vectorGeneration());
+                        && (fill.gaps().isEmpty() || fill.generation() >= generation.getAsLong());
     }
 
     /**

@@ -39,6 +39,17 @@ public final class PreparedQuery {
     private final Environment environment;
     private final Origin origin;
 
+    /** Each statement asks for it several times. */
+    private final Outline outline;
+
+    private record Outline(List<String> columns, boolean changesRows) {
+        static Outline of(Planned planned) {
+            return new Outline(
+                    planned.plan().columns().stream().map(Column::name).toList(),
+                    planned.plan().isUpdate());
+        }
+    }
+
     /** What a statement does when it runs. */
     public enum Type {
         READ,
@@ -110,7 +121,19 @@ public final class PreparedQuery {
             Warnings warnings,
             QueryMode mode,
             Origin origin) {
+        this(planned, Outline.of(planned), definition, batches, warnings, mode, origin);
+    }
+
+    private PreparedQuery(
+            Planned planned,
+            Outline outline,
+            @Nullable Definition definition,
+            @Nullable BatchedQuery batches,
+            Warnings warnings,
+            QueryMode mode,
+            Origin origin) {
         this.planned = planned;
+        this.outline = outline;
         this.definition = definition;
         this.batches = batches;
         this.warnings = warnings;
@@ -121,7 +144,8 @@ public final class PreparedQuery {
 
     /** The same plan for another graph with this schema, which may lack names that it uses. */
     public PreparedQuery forAnotherGraph() {
-        return new PreparedQuery(planned, definition, batches, warnings.unchecked(), mode, origin);
+        return new PreparedQuery(
+                planned, outline, definition, batches, warnings.unchecked(), mode, origin);
     }
 
     /** The names of the columns of {@link #run}. */
@@ -131,7 +155,7 @@ public final class PreparedQuery {
 
     /** The names of the query's own columns, also after {@code EXPLAIN} and {@code PROFILE}. */
     public List<String> resultColumns() {
-        return planned.plan().columns().stream().map(Column::name).toList();
+        return outline.columns();
     }
 
     public PropertyFlow flow() {
@@ -148,8 +172,11 @@ public final class PreparedQuery {
 
     /** Whether the statement commits rows, or is a {@link #command}. */
     public boolean isUpdate() {
-        return !isExplained()
-                && (definition != null || planned.plan().isUpdate() || batches != null);
+        return !isExplained() && (definition != null || outline.changesRows() || batches != null);
+    }
+
+    public boolean callsProcedures() {
+        return !origin.calls().isEmpty();
     }
 
     /** The type of the statement, which {@code EXPLAIN} does not change. */
@@ -157,7 +184,7 @@ public final class PreparedQuery {
         if (definition != null || origin.calls().contains(Procedure.Mode.SCHEMA)) {
             return Type.SCHEMA;
         }
-        if (!planned.plan().isUpdate() && !origin.calls().contains(Procedure.Mode.BATCHES)) {
+        if (!outline.changesRows() && !origin.calls().contains(Procedure.Mode.BATCHES)) {
             return Type.READ;
         }
         return planned.plan().columns().isEmpty() ? Type.WRITE : Type.READ_WRITE;

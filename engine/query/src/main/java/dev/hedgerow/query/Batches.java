@@ -153,7 +153,7 @@ final class Batches implements PreparedQuery.Transactions {
                                             head,
                                             head.data(),
                                             row -> rows.accept(row) && isWanted.get());
-                            rows.send();
+                            rows.finish();
                             return summary;
                         });
     }

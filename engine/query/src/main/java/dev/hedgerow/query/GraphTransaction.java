@@ -13,6 +13,7 @@ import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.InlineThread;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.query.admission.WorkScheduler;
 import dev.hedgerow.query.admission.WriteTurns;
@@ -329,6 +330,7 @@ public final class GraphTransaction implements AutoCloseable {
 
     private GraphVersion version(Call call) {
         if (workspace != null || (isSerializable() && options.kind() != Kind.AUTO_COMMIT)) {
+            InlineThread.offload();
             Workspace own = workspace(Update.branch(call));
             GraphVersion version =
                     executor.stage("snapshot", () -> own.snapshot(call.deadline(), call.account()));
@@ -358,6 +360,7 @@ public final class GraphTransaction implements AutoCloseable {
     public void commit(WriteAccess access, Duration timeout) {
         Workspace own = workspace;
         if (own != null && options.kind() != Kind.AUTO_COMMIT) {
+            InlineThread.offload();
             var limit =
                     new WriteTurns.WaitLimit(
                             executor.environment().clock().deadline(timeout),

@@ -9,6 +9,7 @@ import dev.hedgerow.graph.Graph;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HeapBudget;
+import dev.hedgerow.kernel.InlineThread;
 import dev.hedgerow.kernel.ResourceAccount;
 import java.util.HashSet;
 import java.util.List;
@@ -68,23 +69,26 @@ final class PlanCache {
         }
     }
 
+    record Prepared(PreparedQuery query, PlanNotes notes) {}
+
     /** A plan with the graph that used it last, about which its warnings remember something. */
     private static final class Entry {
         private record Use(GraphId graph, PreparedQuery plan) {}
 
+        private final PlanNotes notes = new PlanNotes();
         private volatile Use last;
 
         Entry(GraphId graph, PreparedQuery plan) {
             last = new Use(graph, plan);
         }
 
-        PreparedQuery on(GraphId graph) {
+        Prepared on(GraphId graph) {
             Use use = last;
             if (!use.graph().equals(graph)) {
                 use = new Use(graph, use.plan().forAnotherGraph());
                 last = use;
             }
-            return use.plan();
+            return new Prepared(use.plan(), notes);
         }
     }
 
@@ -101,7 +105,7 @@ final class PlanCache {
                 .build();
     }
 
-    PreparedQuery prepare(
+    Prepared prepare(
             Graph graph,
             GraphVersion version,
             QueryRequest request,
@@ -125,6 +129,7 @@ final class PlanCache {
             return known.on(graph.id());
         }
         misses.increment();
+        InlineThread.offload();
         boolean fits =
                 text.text().length() + blanks.stream().mapToLong(String::length).sum() <= TEXT_MAX;
         Cypher.Parsed tree = trees.getIfPresent(text);
@@ -141,10 +146,11 @@ final class PlanCache {
             }
         }
         PreparedQuery plan = cypher.prepare(tree, version.data(), blanks, deadline, account);
+        var entry = new Entry(graph.id(), plan);
         if (fits && !plan.isExplained() && !plan.isProfiled()) {
-            plans.put(key, new Entry(graph.id(), plan));
+            plans.put(key, entry);
         }
-        return plan;
+        return entry.on(graph.id());
     }
 
     long hits() {

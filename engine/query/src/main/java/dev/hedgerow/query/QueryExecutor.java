@@ -21,6 +21,7 @@ import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.InlineThread;
 import dev.hedgerow.kernel.Reason;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.query.GraphTransaction.Behavior;
@@ -252,9 +253,9 @@ final class QueryExecutor {
 
     PreparedQuery prepare(Call call, GraphVersion whole) {
         GraphVersion version = visible(call, whole);
-        PreparedQuery query;
+        PlanCache.Prepared prepared;
         try {
-            query =
+            prepared =
                     stage(
                             "plan",
                             () ->
@@ -267,11 +268,15 @@ final class QueryExecutor {
         } catch (HedgerowException e) {
             throw version.masked(e);
         }
+        PreparedQuery query = prepared.query();
+        if (!prepared.notes().wasShort() || query.isUpdate() || query.callsProcedures()) {
+            InlineThread.offload();
+        }
         query.requireDatabase(call.request().dbms());
         if (call.request().isStored() && !version.schema().isOpen()) {
             reject(query, version, call.request(), Notification.Kind.IMPOSSIBLE, "stored query");
         }
-        call.log().planned(query);
+        call.log().planned(prepared);
         return query;
     }
 
@@ -304,7 +309,16 @@ final class QueryExecutor {
                 () ->
                         call.request().merged().isPresent()
                                 ? merged(call, call.request().merged().get())
-                                : releases.read(call.graph(), call.at(), at -> version(call, at)));
+                                : released(call));
+    }
+
+    private GraphVersion released(Call call) {
+        Optional<GraphVersion> known =
+                call.at() instanceof ViewAddress.Head head
+                        ? releases.inMemory(call.graph(), head)
+                        : Optional.empty();
+        return known.orElseGet(
+                () -> releases.read(call.graph(), call.at(), at -> version(call, at)));
     }
 
     <T> T stage(String name, Supplier<T> work) {
@@ -514,6 +528,7 @@ final class QueryExecutor {
                 call.has(Behavior.PLAN_AS_ROWS) && (query.isExplained() || query.isProfiled());
         Runnable release = versions.hold(call.graph().id(), version, call.control().job().holder());
         try {
+            long begun = clock.nanos();
             call.log().reads(version.commit());
             QueryLimits limits =
                     limits(call)
@@ -532,7 +547,7 @@ final class QueryExecutor {
                                             new QueryHistory(
                                                     call, version, releases, scheduler, marks),
                                             showsPlan ? _ -> true : rows));
-            call.log().used(summary.peakBytes());
+            call.log().used(summary.peakBytes(), clock.nanos() - begun);
             if (showsPlan) {
                 summary.plan().forEach(rows::accept);
             }
@@ -588,7 +603,7 @@ final class QueryExecutor {
         if (observed != null) {
             var _ = observed.accept();
         }
-        rows.send();
+        rows.finish();
         call.log().ended(rows.count());
         return new QueryStream.Summary(
                 rows.count(), rows.isTruncated(), (clock.nanos() - begun) / 1e6, run);

@@ -2,6 +2,7 @@ package dev.hedgerow.query;
 
 import dev.hedgerow.columns.GraphVersion;
 import dev.hedgerow.columns.GraphVersions;
+import dev.hedgerow.columns.VersionId;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
@@ -19,6 +20,7 @@ import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.NamedFields;
+import dev.hedgerow.store.ReadCache;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Transaction;
@@ -42,12 +44,16 @@ public final class Releases {
     private final GraphVersions versions;
     private final MaterializationLocks locks;
     private final Clock clock;
+    private final ReadCache<BranchOfGraph, VersionId> served;
+
+    private record BranchOfGraph(GraphId graph, String branch) {}
 
     Releases(Store store, GraphVersions versions, MaterializationLocks locks, Clock clock) {
         this.store = store;
         this.versions = versions;
         this.locks = locks;
         this.clock = clock;
+        this.served = new ReadCache<>(store);
     }
 
     /** Describes the rows and protections of releases, which a dump of their graph includes. */
@@ -104,6 +110,28 @@ public final class Releases {
         }
     }
 
+    /**
+     * The version that readers of a branch see, if it is in memory. Unlike {@link #read}, this
+     * opens no view while the branch, its head and its release stay.
+     */
+    Optional<GraphVersion> inMemory(Graph graph, ViewAddress.Head head) {
+        return versions.find(
+                graph.id(),
+                served.get(
+                        new BranchOfGraph(graph.id(), head.branch()),
+                        now -> served(now, graph, head)));
+    }
+
+    private static VersionId served(Store.Snapshot now, Graph graph, ViewAddress.Head head) {
+        Optional<Release> release = find(now, graph, head.branch());
+        if (release.isPresent()) {
+            return new VersionId(release.get().commit(), Graphs.epoch(now, graph.id()), false);
+        }
+        try (GraphView view = graph.view(now, head)) {
+            return new VersionId(view.commit(), view.lineage().epoch(), view.ownsCommit());
+        }
+    }
+
     /** Opens the view that readers of an address see. */
     public GraphView view(Graph graph, ViewAddress at) {
         return read(graph, at, graph::view);
@@ -114,7 +142,7 @@ public final class Releases {
         return reader.get(QueryKeys.release(graph.id(), branch))
                 .map(entry -> entry.record(fields -> new Stored(fields, branch)))
                 .filter(stored ->
-                        graph.findBranch(branch)
+                        graph.findBranch(reader, branch)
                                 .filter(each -> each.created().equals(stored.created))
                                 .isPresent())
                 .map(stored -> stored.release);

@@ -21,9 +21,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The open transactions of this server, so that they can be listed and cancelled. A query outside a
@@ -35,7 +37,9 @@ public final class RunningQueries {
     private final Clock clock;
     private final Ids ids;
     private final LockTable locks;
-    private final Map<String, Entry> entries = new ConcurrentHashMap<>();
+
+    /** By the id that the client has chosen, or else by a key of its own. */
+    private final Map<Object, Entry> entries = new ConcurrentHashMap<>();
 
     RunningQueries(Environment environment) {
         this.clock = environment.clock();
@@ -80,7 +84,11 @@ public final class RunningQueries {
 
     /** The mutable state of an open transaction. */
     final class Entry {
-        private final String id;
+        private final Object key;
+
+        /** Most transactions end before anybody asks for their id, which costs random numbers. */
+        private final AtomicReference<@Nullable String> id;
+
         private final String tenant;
         private final GraphId graph;
         private final WorkScheduler.Job job;
@@ -92,13 +100,14 @@ public final class RunningQueries {
         private volatile Optional<String> changes = Optional.empty();
 
         private Entry(
-                String id,
+                Optional<String> chosen,
                 String tenant,
                 GraphId graph,
                 WorkScheduler.Job job,
                 String actor,
                 Cancellation cancellation) {
-            this.id = id;
+            this.key = chosen.isPresent() ? chosen.get() : new Object();
+            this.id = new AtomicReference<>(chosen.orElse(null));
             this.tenant = tenant;
             this.graph = graph;
             this.job = job;
@@ -107,13 +116,18 @@ public final class RunningQueries {
         }
 
         void end() {
-            entries.remove(id, this);
+            entries.remove(key, this);
+        }
+
+        private String id() {
+            return Objects.requireNonNull(
+                    id.updateAndGet(known -> known == null ? ids.body() : known));
         }
 
         private RunningQuery view(LockTable.Holdings held, Map<WorkScheduler.Job, String> names) {
             String text = cypher.strip();
             return new RunningQuery(
-                    id,
+                    id(),
                     tenant,
                     graph,
                     Cypher.withoutPassword(text.substring(0, Math.min(text.length(), TEXT_MAX))),
@@ -164,18 +178,11 @@ public final class RunningQueries {
             WorkScheduler.Job job,
             String actor,
             Cancellation cancellation) {
-        var entry =
-                new Entry(
-                        id.orElseGet(ids::body),
-                        graph.entry().tenant(),
-                        graph.id(),
-                        job,
-                        actor,
-                        cancellation);
-        if (entries.putIfAbsent(entry.id, entry) != null) {
+        var entry = new Entry(id, graph.entry().tenant(), graph.id(), job, actor, cancellation);
+        if (entries.putIfAbsent(entry.key, entry) != null) {
             throw HedgerowException.of(
                     Failure.ALREADY_EXISTS,
-                    "A query with the id '%s' is running. Choose another id.".formatted(entry.id));
+                    "A query with the id '%s' is running. Choose another id.".formatted(entry.key));
         }
         return entry;
     }
@@ -194,14 +201,14 @@ public final class RunningQueries {
             Supplier<T> work) {
         var entry =
                 new Entry(
-                        ids.body(),
+                        Optional.empty(),
                         tenant,
                         graph,
                         new WorkScheduler.Job(owner),
                         actor,
                         cancellation);
         entry.cypher = text;
-        entries.put(entry.id, entry);
+        entries.put(entry.key, entry);
         try {
             return work.get();
         } finally {
@@ -284,7 +291,7 @@ public final class RunningQueries {
         List<Entry> own =
                 entries.values().stream().filter(entry -> entry.tenant.equals(tenant)).toList();
         Map<WorkScheduler.Job, String> names =
-                own.stream().collect(Collectors.toMap(entry -> entry.job, entry -> entry.id));
+                own.stream().collect(Collectors.toMap(entry -> entry.job, Entry::id));
         Map<WorkScheduler.Job, LockTable.Holdings> held = locks.holdings();
         return own.stream()
                 .map(entry ->
@@ -313,10 +320,11 @@ public final class RunningQueries {
      * progress still completes.
      */
     public void cancel(RunningQuery query) {
-        Entry entry = entries.get(query.id());
         // The id may belong to another client by now, because clients can choose ids.
-        if (entry != null && entry.job.owner().equals(query.owner())) {
-            entry.cancellation.request();
-        }
+        entries.values().stream()
+                .filter(entry ->
+                        query.id().equals(entry.id.get())
+                                && entry.job.owner().equals(query.owner()))
+                .forEach(entry -> entry.cancellation.request());
     }
 }

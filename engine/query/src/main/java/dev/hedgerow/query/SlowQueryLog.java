@@ -21,6 +21,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -48,7 +50,17 @@ public final class SlowQueryLog {
     @GuardedBy("lock")
     private final Map<Key, Totals> texts = new LinkedHashMap<>();
 
+    /** One for each text. Totals only grow, so a rank is corrected when it comes first. */
+    @GuardedBy("lock")
+    private final Queue<Rank> fastest =
+            new PriorityQueue<>(Comparator.comparingDouble(Rank::total));
+
     private record Key(String tenant, GraphId graph, String text) {}
+
+    /**
+     * @param total of the text when it was ranked
+     */
+    private record Rank(Key key, Totals totals, double total) {}
 
     /** Guarded by {@link SlowQueryLog#lock}. */
     private static final class Totals {
@@ -92,6 +104,7 @@ public final class SlowQueryLog {
         lock.lock();
         try {
             texts.keySet().removeIf(key -> key.graph().equals(graph));
+            fastest.removeIf(rank -> rank.key().graph().equals(graph));
         } finally {
             lock.unlock();
         }
@@ -123,23 +136,27 @@ public final class SlowQueryLog {
         private long bytes;
         private boolean isCommand;
         private @Nullable CommitTimestamp commit;
-        private @Nullable PreparedQuery plan;
+        private PlanCache.@Nullable Prepared plan;
 
         private Entry(Graph graph, QueryRequest request) {
             this.graph = graph;
             this.request = request;
         }
 
-        void planned(PreparedQuery query) {
-            plan = query;
+        void planned(PlanCache.Prepared prepared) {
+            plan = prepared;
         }
 
         void reads(CommitTimestamp snapshot) {
             commit = snapshot;
         }
 
-        void used(long peak) {
+        /** Records the memory and the time of an execution of its plan. */
+        void used(long peak, long nanos) {
             bytes = Math.max(bytes, peak);
+            if (plan != null) {
+                plan.notes().ran(nanos);
+            }
         }
 
         /** Records the number of result rows. Without this call, the query counts as failed. */
@@ -239,23 +256,32 @@ public final class SlowQueryLog {
         return new Entry(graph, request);
     }
 
-    private void add(Entry entry, PreparedQuery plan, long nanos) {
+    private void add(Entry entry, PlanCache.Prepared plan, long nanos) {
         String text = entry.request.text().strip();
         boolean isLong = text.length() > TEXT_MAX;
-        String shown = QueryText.withoutValues(isLong ? text.substring(0, TEXT_MAX) : text);
+        String shown =
+                plan.notes()
+                        .shown(() ->
+                                QueryText.withoutValues(
+                                        isLong ? text.substring(0, TEXT_MAX) : text));
         var key = new Key(entry.graph.entry().tenant(), entry.graph.id(), shown);
         Instant now = clock.instant();
         lock.lock();
         try {
-            if (texts.size() >= TEXTS_MAX && !texts.containsKey(key)) {
-                removeFastest();
+            Totals totals = texts.get(key);
+            if (totals == null) {
+                if (texts.size() >= TEXTS_MAX) {
+                    removeFastest();
+                }
+                totals = new Totals();
+                texts.put(key, totals);
+                fastest.add(new Rank(key, totals, 0));
             }
-            Totals totals = texts.computeIfAbsent(key, _ -> new Totals());
             totals.durations.add(nanos);
             totals.failures += entry.rows < 0 ? 1 : 0;
             totals.bytesMax = Math.max(totals.bytesMax, entry.bytes);
             totals.last = now;
-            totals.plan = isLong ? null : plan;
+            totals.plan = isLong ? null : plan.query();
         } finally {
             lock.unlock();
         }
@@ -263,11 +289,12 @@ public final class SlowQueryLog {
 
     @GuardedBy("lock")
     private void removeFastest() {
-        Optional<Key> fastest =
-                texts.entrySet().stream()
-                        .min(Comparator.comparingDouble(each -> each.getValue().durations.total()))
-                        .map(Map.Entry::getKey);
-        fastest.ifPresent(texts::remove);
+        Rank first = fastest.remove();
+        while (first.total() < first.totals().durations.total()) {
+            fastest.add(new Rank(first.key(), first.totals(), first.totals().durations.total()));
+            first = fastest.remove();
+        }
+        texts.remove(first.key());
     }
 
     /** The queries of a tenant. */

@@ -36,23 +36,28 @@ final class StreamedRows implements RowSink {
         count++;
         page.add(values);
         if (page.isFull(pages)) {
-            send();
+            var _ =
+                    account.offCpu(() -> {
+                        send();
+                        return true;
+                    });
         }
         return true;
     }
 
-    /** Sends the rows since the last page. */
-    void send() {
+    /** Sends the last page, after which the query does not wait for another slot. */
+    void finish() {
+        account.releaseCpu();
+        send();
+    }
+
+    private void send() {
         pages++;
         QueryStream.Page full = page;
         page = new QueryStream.Page();
         // The rows stay in memory until the client has read them.
         account.reserve(full.bytes());
-        var _ =
-                account.offCpu(() -> {
-                    sink.accept(full);
-                    return full;
-                });
+        sink.accept(full);
         account.release(full.bytes());
     }
 

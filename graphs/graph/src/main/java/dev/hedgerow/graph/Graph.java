@@ -597,6 +597,11 @@ public final class Graph {
         return GraphView.of(graphContext, BranchSnapshot.open(graphContext, address));
     }
 
+    /** Opens the head of a branch in a snapshot of the newest state, and closes that with it. */
+    public GraphView view(Store.Snapshot now, ViewAddress.Head head) {
+        return GraphView.of(graphContext, BranchSnapshot.open(graphContext, now, head));
+    }
+
     /**
      * The timestamp to {@linkplain Transaction#protect protect} so that a commit stays readable. It
      * can be later than the commit, whose own timestamp may be beyond the retention already.

@@ -37,6 +37,7 @@ import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.NamedFields;
+import dev.hedgerow.store.ReadCache;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Reader.Direction;
 import dev.hedgerow.store.Reader.Entry;
@@ -78,12 +79,15 @@ public final class Graphs {
     private final SchemaVersions schemas;
     private final Ancestry ancestry;
     private final KeySummaries summaries;
+    private final ReadCache<Name, Optional<CatalogEntry>> named;
     private final UsageCounters usage = new UsageCounters();
     private volatile BiConsumer<GraphId, String> writes = (_, _) -> {};
     private volatile Consumer<GraphId> uses = _ -> {};
     private volatile FirstLoad.Host firstLoads = FirstLoad.Host.NONE;
     private volatile Branch.Backfills backfills = (_, _, _) -> {};
     private volatile EntityIndex.Source indexes = EntityIndex.Source.NONE;
+
+    private record Name(String tenant, String nameOrId) {}
 
     /** A catalog that sorts large loads in the system's temporary folder. */
     public Graphs(Store store, Environment environment) {
@@ -102,6 +106,7 @@ public final class Graphs {
             Schemas.Expressions expressions) {
         this.schemas = new SchemaVersions(expressions);
         this.ancestry = new Ancestry(store);
+        this.named = new ReadCache<>(store);
         this.summaries = new KeySummaries(environment.clock(), HeapBudget.LAYERS.bytes());
         this.loads = loads;
         this.store = store;
@@ -409,11 +414,29 @@ public final class Graphs {
     /** Returns the catalog entry, or empty if the graph is deleted, moved or unknown. */
     public Optional<CatalogEntry> find(GraphId id) {
         try (var now = store.snapshot()) {
-            return now.get(graphKey(id))
-                    .map(Entry::fields)
-                    .filter(row -> !row.has(REMOVED))
-                    .map(row -> decode(id, row));
+            return find(now, id);
         }
+    }
+
+    private static Optional<CatalogEntry> find(Reader reader, GraphId id) {
+        return reader.get(graphKey(id))
+                .map(Entry::fields)
+                .filter(row -> !row.has(REMOVED))
+                .map(row -> decode(id, row));
+    }
+
+    /**
+     * {@link #find(GraphId)} by an id, or by a name in a tenant, from a cache. The graph of an id
+     * can belong to another tenant.
+     */
+    public Optional<CatalogEntry> resolve(String tenant, String nameOrId) {
+        return named.get(
+                new Name(tenant, nameOrId),
+                now ->
+                        (GraphId.matches(nameOrId)
+                                        ? Optional.of(new GraphId(nameOrId))
+                                        : find(now, tenant, nameOrId))
+                                .flatMap(id -> find(now, id)));
     }
 
     /** Returns the {@linkplain #entry(GraphId) entry} at the reader's timestamp. */

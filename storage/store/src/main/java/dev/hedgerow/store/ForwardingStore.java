@@ -128,6 +128,11 @@ public abstract class ForwardingStore implements Store {
     }
 
     @Override
+    public long readCacheBytes() {
+        return store.readCacheBytes();
+    }
+
+    @Override
     public List<Range> ranges() {
         return store.ranges();
     }

@@ -304,6 +304,11 @@ final class ReplicaStore implements Store {
     }
 
     @Override
+    public long readCacheBytes() {
+        return options.memory().derived();
+    }
+
+    @Override
     public List<Range> ranges() {
         try (var now = snapshot()) {
             return RangeCatalog.read(now).all();

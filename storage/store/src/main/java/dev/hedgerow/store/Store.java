@@ -187,6 +187,9 @@ public interface Store extends AutoCloseable {
     /** Tracks the last commit that changes a range, from now until the store is closed. */
     LastModified lastModified(KeyRange range);
 
+    /** The limit of each {@link ReadCache} of this store. */
+    long readCacheBytes();
+
     /** The ranges of the layers' keys with their Raft groups, in the order of their keys. */
     List<Range> ranges();
 

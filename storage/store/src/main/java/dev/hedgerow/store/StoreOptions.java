@@ -1,5 +1,6 @@
 package dev.hedgerow.store;
 
+import dev.hedgerow.kernel.CacheBudget;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -20,17 +21,19 @@ public record StoreOptions(Duration retention, Duration pace, long loadPartBytes
      *     #STORAGE_MIN}
      * @param recent in the heap, approximately, for recently read rows, and a sixteenth more for
      *     the last writes; 0 disables both caches
+     * @param derived in the heap, for each {@link ReadCache}; 0 disables them
      */
-    public record Memory(long storage, long recent) {
+    public record Memory(long storage, long recent, long derived) {
         public static final long STORAGE_MIN = 16L << 20;
 
-        public static final Memory DEFAULT = new Memory(96L << 20, 16L << 20);
+        public static final Memory DEFAULT =
+                new Memory(96L << 20, 16L << 20, CacheBudget.LOOKUPS.bytes() / 3);
 
         public Memory {
-            if (storage < STORAGE_MIN || recent < 0) {
+            if (storage < STORAGE_MIN || recent < 0 || derived < 0) {
                 throw new IllegalArgumentException(
-                        "invalid cache sizes: %d bytes for storage, %d for rows"
-                                .formatted(storage, recent));
+                        "invalid cache sizes: %d bytes for storage, %d for rows, %d for lookups"
+                                .formatted(storage, recent, derived));
             }
         }
     }
@@ -78,11 +81,26 @@ public record StoreOptions(Duration retention, Duration pace, long loadPartBytes
     }
 
     public StoreOptions withStorageBytes(long bytes) {
-        return new StoreOptions(retention, pace, loadPartBytes, new Memory(bytes, memory.recent()));
+        return new StoreOptions(
+                retention,
+                pace,
+                loadPartBytes,
+                new Memory(bytes, memory.recent(), memory.derived()));
     }
 
     public StoreOptions withRecentBytes(long bytes) {
         return new StoreOptions(
-                retention, pace, loadPartBytes, new Memory(memory.storage(), bytes));
+                retention,
+                pace,
+                loadPartBytes,
+                new Memory(memory.storage(), bytes, memory.derived()));
+    }
+
+    public StoreOptions withDerivedBytes(long bytes) {
+        return new StoreOptions(
+                retention,
+                pace,
+                loadPartBytes,
+                new Memory(memory.storage(), memory.recent(), bytes));
     }
 }

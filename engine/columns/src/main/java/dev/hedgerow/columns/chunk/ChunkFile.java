@@ -5,6 +5,7 @@ import dev.hedgerow.kernel.DiskBudget;
 import dev.hedgerow.kernel.DiskClaim;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.InlineThread;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -336,6 +337,7 @@ public final class ChunkFile {
      * that comes meanwhile, as after a bad sector, the version is read again.
      */
     private void use(boolean isRead, Transfer transfer) {
+        InlineThread.offload();
         boolean wasInterrupted = Thread.interrupted();
         try {
             transfer.run();

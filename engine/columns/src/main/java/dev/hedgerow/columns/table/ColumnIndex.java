@@ -1,6 +1,7 @@
 package dev.hedgerow.columns.table;
 
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.InlineThread;
 import dev.hedgerow.kernel.ResourceAccount;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -64,6 +65,7 @@ public final class ColumnIndex {
     }
 
     private @Nullable SortedRows sorted(Column column, ResourceAccount account) {
+        InlineThread.offload();
         long bytes = RowSorter.bytes(column);
         try {
             account.reserve(bytes);

@@ -83,6 +83,11 @@ public enum QueryMode {
 
     /** The name after a {@code USE} that follows the prefixes. */
     public static Optional<String> database(String text) {
+        // Most statements begin with a letter that begins neither USE nor a prefix.
+        if (text.isEmpty()
+                || (Character.isLetter(text.charAt(0)) && "CEPUcepu".indexOf(text.charAt(0)) < 0)) {
+            return Optional.empty();
+        }
         Matcher word = WORD.matcher(text);
         while (word.lookingAt()) {
             word.region(word.end(), text.length());

@@ -11,6 +11,7 @@ import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.InlineThread;
 import dev.hedgerow.kernel.SchemaAdvice;
 import dev.hedgerow.query.GraphTransaction;
 import dev.hedgerow.query.GraphTransaction.Behavior;
@@ -575,6 +576,7 @@ public final class CheckedTransaction implements AutoCloseable {
         assert edits.isEmpty() || databaseCommand == null
                 : "a command for a database would drop edits of the schema";
         if (databaseCommand != null || !edits.isEmpty()) {
+            InlineThread.offload();
             requireAlive();
             if (databaseCommand != null) {
                 var _ = commands.execute(commandContext(), databaseCommand);

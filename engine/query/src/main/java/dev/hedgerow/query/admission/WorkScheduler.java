@@ -13,6 +13,7 @@ import dev.hedgerow.kernel.FairShare;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HeapBudget;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.InlineThread;
 import dev.hedgerow.kernel.Reason;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.kernel.Threads;
@@ -365,6 +366,11 @@ public final class WorkScheduler {
             }
         }
 
+        @Override
+        public void releaseCpu() {
+            leave();
+        }
+
         void leave() {
             if (hasSlot || loan != null) {
                 meter.ifPresent(each -> each.ran(clock.nanos() - sliceBegan));
@@ -409,6 +415,8 @@ public final class WorkScheduler {
             }
             long missing = needed + bytes - STEP_BYTES - taken;
             if (missing > 0) {
+                // Work with so much memory is not short, and neither is encoding its result.
+                InlineThread.offload();
                 long more = Math.ceilDiv(missing, STEP_BYTES) * STEP_BYTES;
                 if (job.taken.get() + more > share()) {
                     throw exceeded(job.taken.get() + more, share());
@@ -459,6 +467,7 @@ public final class WorkScheduler {
         @Override
         @SuppressWarnings("ThreadPriorityCheck") // virtual threads are not preempted
         public void checkpoint() {
+            InlineThread.checkpoint();
             if (outer != null) {
                 outer.checkpoint();
                 return;
@@ -522,6 +531,7 @@ public final class WorkScheduler {
             }
             boolean hadSlot = hasSlot;
             leave();
+            InlineThread.offload();
             T result = work.get();
             if (hadSlot) {
                 enter(true);

@@ -10,6 +10,7 @@ import dev.hedgerow.kernel.FairShare;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
+import dev.hedgerow.kernel.InlineThread;
 import dev.hedgerow.kernel.Reason;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
@@ -189,12 +190,11 @@ public final class AccessTokens {
         Key key = SERVICE.key("access", hash);
         try {
             AccessToken token =
-                    rows.get(key)
+                    rows.token(key)
                             .or(() ->
                                     isJwt(secret) && verify(new Jwt(secret, address))
-                                            ? rows.get(key)
+                                            ? rows.token(key)
                                             : Optional.empty())
-                            .map(AccessToken::decodeForUse)
                             .orElseThrow(() ->
                                     isJwt(secret)
                                             ? rejectedJwt(
@@ -255,6 +255,7 @@ public final class AccessTokens {
     }
 
     private boolean verify(Jwt jwt) {
+        InlineThread.offload();
         if (!verifications.tryAcquire()) {
             throw HedgerowException.of(
                     Failure.OVERLOADED, "This server is checking too many new JWTs; try again");
@@ -403,7 +404,7 @@ public final class AccessTokens {
 
     /** The token or session of a caller. */
     public Optional<AccessToken> of(Principal principal) {
-        return rows.get(key(principal)).map(AccessToken::decodeForUse);
+        return rows.token(key(principal));
     }
 
     /**

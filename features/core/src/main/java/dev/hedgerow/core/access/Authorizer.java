@@ -366,6 +366,12 @@ public final class Authorizer {
     /** The same without waking a hibernated graph. */
     public CatalogEntry entry(Principal principal, Privilege needed, String what, String nameOrId) {
         check(principal, needed, what);
+        Optional<CatalogEntry> found = graphs.resolve(principal.tenant(), nameOrId);
+        if (found.isPresent()) {
+            return counted(
+                    principal, needed, allowed(principal, needed, what, nameOrId, found.get()));
+        }
+        // This explains why there is none.
         try (var now = store.snapshot()) {
             return graph(now, principal, needed, what, nameOrId);
         }
@@ -374,7 +380,10 @@ public final class Authorizer {
     /** {@link #graph(Principal, Privilege, String, String)} at the reader's timestamp. */
     public CatalogEntry graph(
             Reader reader, Principal principal, Privilege needed, String what, String nameOrId) {
-        CatalogEntry entry = uncounted(reader, principal, needed, what, nameOrId);
+        return counted(principal, needed, uncounted(reader, principal, needed, what, nameOrId));
+    }
+
+    private CatalogEntry counted(Principal principal, Privilege needed, CatalogEntry entry) {
         UsageCounters.current().ifPresent(meter -> meter.attribute(entry.id()));
         if (needed == Privilege.READ) {
             audit.countRead(principal, entry.name());
@@ -417,6 +426,15 @@ public final class Authorizer {
                     ? e
                     : missing(principal, nameOrId);
         }
+        return allowed(principal, needed, what, nameOrId, entry);
+    }
+
+    private CatalogEntry allowed(
+            Principal principal,
+            Privilege needed,
+            String what,
+            String nameOrId,
+            CatalogEntry entry) {
         if (!allows(principal, Privilege.RUN, entry)
                 || !entry.tenant().equals(principal.tenant())) {
             throw refuse(
@@ -427,7 +445,7 @@ public final class Authorizer {
         }
         require(
                 principal,
-                on(needed, id, entry.name()),
+                on(needed, entry.id(), entry.name()),
                 new Refusal(needed, what, entry.name(), ""));
         if (principal.maskedRoute().isEmpty()) {
             checkUnmasks(principal, what, entry);

@@ -15,6 +15,7 @@ import dev.hedgerow.kernel.HeapSize;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
+import dev.hedgerow.store.ReadCache;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Subspace;
@@ -27,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The rows of tokens, users and policies, which only the control cell stores. A server of another
@@ -55,11 +57,12 @@ final class TokenCache {
     private final CellLink link;
     private final Duration grace;
     private final Environment environment;
-    private final Cache<Key, Tuple> rows =
+    private final ReadCache<Key, Optional<Decoded>> stored;
+    private final Cache<Key, Decoded> rows =
             Caffeine.newBuilder()
                     .maximumWeight(CacheBudget.TOKENS.bytes())
-                    .weigher((Key key, Tuple row) ->
-                            CacheBudget.weight(key.bytes().length + heapBytes(row)))
+                    .weigher((Key key, Decoded row) ->
+                            CacheBudget.weight(key.bytes().length + 2 * heapBytes(row.tuple)))
                     .executor(Runnable::run)
                     .build();
     private final Semaphore misses = new Semaphore(MISSES_MAX);
@@ -70,6 +73,25 @@ final class TokenCache {
     /** No revocation that this cache has applied is later. Guarded by the lock. */
     private CommitTimestamp revoked = CommitTimestamp.ZERO;
 
+    /** A row, with the token in it once a request has used that. */
+    private static final class Decoded {
+        private final Tuple tuple;
+        private volatile @Nullable AccessToken token;
+
+        Decoded(Tuple tuple) {
+            this.tuple = tuple;
+        }
+
+        AccessToken token() {
+            AccessToken known = token;
+            if (known == null) {
+                known = AccessToken.decodeForUse(tuple);
+                token = known;
+            }
+            return known;
+        }
+    }
+
     private record Row(Optional<byte[]> value, CommitTimestamp at) {}
 
     /**
@@ -79,6 +101,7 @@ final class TokenCache {
 
     TokenCache(Store store, CellLink link, Duration grace, Environment environment) {
         this.store = store;
+        this.stored = new ReadCache<>(store);
         this.link = link;
         this.grace = grace;
         this.environment = environment;
@@ -184,17 +207,24 @@ final class TokenCache {
      *     the grace period
      */
     public Optional<Tuple> get(Key key) {
+        return find(key).map(row -> row.tuple);
+    }
+
+    /** {@link #get} with {@link AccessToken#decodeForUse}. */
+    Optional<AccessToken> token(Key key) {
+        return find(key).map(Decoded::token);
+    }
+
+    private Optional<Decoded> find(Key key) {
         link.removal()
                 .ifPresent(removed -> {
                     throw removed;
                 });
         if (link.isControl()) {
-            try (var now = store.snapshot()) {
-                return now.get(key).map(Reader.Entry::tuple);
-            }
+            return stored.get(key, now -> now.get(key).map(row -> new Decoded(row.tuple())));
         }
 
-        Tuple cached = trusted.passed(environment.clock()) ? null : rows.getIfPresent(key);
+        Decoded cached = trusted.passed(environment.clock()) ? null : rows.getIfPresent(key);
         if (cached != null) {
             return Optional.of(cached);
         }
@@ -215,13 +245,13 @@ final class TokenCache {
         }
     }
 
-    private Optional<Tuple> fetch(Key key) {
+    private Optional<Decoded> fetch(Key key) {
         if (trusted.passed(environment.clock())) {
             follow();
         }
         long generation = link.controlGeneration();
         Row row = link.call(Cell.CONTROL, READ, key.tuple().encode());
-        Optional<Tuple> value = row.value().map(Tuple::decode);
+        Optional<Decoded> value = row.value().map(Tuple::decode).map(Decoded::new);
         lock.lock();
         try {
             // otherwise its revocation may have passed already

@@ -33,6 +33,19 @@ public final class BranchSnapshot implements AutoCloseable {
         return open(graphContext, now -> ResolvedView.forReading(now, graphContext, address));
     }
 
+    /** Opens the head of a branch or tag in a snapshot, which it then owns. */
+    public static BranchSnapshot open(
+            GraphContext graphContext, Snapshot now, ViewAddress.Head head) {
+        var snapshots = new ArrayList<>(List.of(now));
+        try {
+            BranchRecord branch = ResolvedView.forReading(now, graphContext, head).branch();
+            return open(graphContext, branch, now, snapshots);
+        } catch (RuntimeException e) {
+            snapshots.forEach(Snapshot::close);
+            throw e;
+        }
+    }
+
     /**
      * Opens a resolved view. If its timestamp expires meanwhile, the view is resolved again,
      * because another protection can keep the same state.

@@ -112,7 +112,7 @@ public final class RestoredDataFolder {
                         Duration.ofDays(36_500),
                         Duration.ofDays(1),
                         StoreOptions.DEFAULT.loadPartBytes(),
-                        new StoreOptions.Memory(StoreOptions.Memory.STORAGE_MIN, 0));
+                        new StoreOptions.Memory(StoreOptions.Memory.STORAGE_MIN, 0, 0));
         try (Store store = Stores.open(data.resolve("store"), environment, options)) {
             return Sources.afterRestore(store);
         }

@@ -7,6 +7,8 @@ import dev.hedgerow.egress.AllowedHosts;
 import dev.hedgerow.egress.AllowedLocations;
 import dev.hedgerow.egress.Egress;
 import dev.hedgerow.embeddings.ModelSettings;
+import dev.hedgerow.store.Store;
+import dev.hedgerow.store.StoreOptions;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
@@ -116,8 +118,13 @@ public record ServerConfiguration(
      *
      * @param retention of keys outside of graphs; at least a day. Empty if it is not set.
      * @param memory for blocks and writes of the store, outside the heap, in bytes
+     * @param readCacheBytes see {@link Store#readCacheBytes}; it has no flag
      */
-    public record StoreSettings(Optional<Duration> retention, long memory) {}
+    public record StoreSettings(Optional<Duration> retention, long memory, long readCacheBytes) {
+        public StoreSettings(Optional<Duration> retention, long memory) {
+            this(retention, memory, StoreOptions.Memory.DEFAULT.derived());
+        }
+    }
 
     /**
      * Where a server listens.

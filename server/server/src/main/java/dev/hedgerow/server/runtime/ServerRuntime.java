@@ -207,7 +207,8 @@ public final class ServerRuntime implements AutoCloseable {
         return StoreOptions.DEFAULT
                 .withRetention(
                         configuration.store().retention().orElse(StoreOptions.DEFAULT.retention()))
-                .withStorageBytes(configuration.store().memory());
+                .withStorageBytes(configuration.store().memory())
+                .withDerivedBytes(configuration.store().readCacheBytes());
     }
 
     private Queries.Settings settings(ServerConfiguration configuration, Path files) {

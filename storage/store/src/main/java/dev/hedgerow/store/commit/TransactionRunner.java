@@ -5,6 +5,7 @@ import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.InlineThread;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.Store.AsyncOutcome;
@@ -55,6 +56,7 @@ public final class TransactionRunner {
 
     public <T extends @Nullable Object> Outcome<T> transact(
             TransactionOptions options, Function<Transaction, T> function) {
+        InlineThread.offload();
         Deadline deadline = environment.clock().deadline(options.timeout());
         if (options.areReadsChecked()) {
             Optional<Outcome<T>> early = attemptOnApplied(options, function, deadline);

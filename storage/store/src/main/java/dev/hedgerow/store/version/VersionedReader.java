@@ -2,6 +2,7 @@ package dev.hedgerow.store.version;
 
 import dev.hedgerow.disk.Storage;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.InlineThread;
 import dev.hedgerow.store.EntryBatches;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
@@ -103,6 +104,7 @@ public final class VersionedReader implements Reader, AutoCloseable {
     private Storage.Cursor cursor() {
         checkOpen();
         if (cursor == null) {
+            InlineThread.offload();
             cursor = cursors.get();
         }
         return cursor;

@@ -10,6 +10,7 @@ import dev.hedgerow.store.BulkLoad;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Store.Range;
+import dev.hedgerow.store.StoreOptions;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.TransactionOptions;
 import dev.hedgerow.store.Transfers;
@@ -224,6 +225,11 @@ final class RemoteStore implements Store {
     public <T extends @Nullable Object> void transactAsync(
             Function<Transaction, T> function, Consumer<AsyncOutcome<T>> callback) {
         throw near();
+    }
+
+    @Override
+    public long readCacheBytes() {
+        return StoreOptions.Memory.DEFAULT.derived();
     }
 
     @Override

@@ -1,0 +1,40 @@
+package dev.hedgerow.query;
+
+import dev.hedgerow.kernel.InlineThread;
+import java.time.Duration;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** What the executions of one cached plan leave for the next ones. Thread-safe. */
+final class PlanNotes {
+    /** Well above the budget of an {@link InlineThread}, so that a short pause changes nothing. */
+    private static final long SHORT_NANOS = Duration.ofMillis(1).toNanos();
+
+    private volatile boolean wasShort;
+    private volatile @Nullable String shown;
+
+    /**
+     * Whether the last execution was short. Only then may the next one begin on an event loop,
+     * which it occupies until its first checkpoint.
+     */
+    boolean wasShort() {
+        return wasShort;
+    }
+
+    void ran(long nanos) {
+        boolean isShort = nanos < SHORT_NANOS;
+        if (wasShort != isShort) {
+            wasShort = isShort;
+        }
+    }
+
+    /** The text without values, which is made once. */
+    String shown(Supplier<String> make) {
+        String known = shown;
+        if (known == null) {
+            known = make.get();
+            shown = known;
+        }
+        return known;
+    }
+}
