@@ -188,7 +188,9 @@ final class Cardinalities {
                 keys *= values(bound);
             }
         }
-        if (graph.nodes().containsKey(variable) && nodes(variable).isKey(equal)) {
+        if (graph.nodes().containsKey(variable)
+                && (nodes(variable).isKey(equal)
+                        || statistics.isUnique(graph.nodes().get(variable), equal))) {
             return Math.clamp(keys / size(variable), 1e-12, 1);
         }
         double share = 1;

@@ -7,6 +7,7 @@ import dev.hedgerow.cypher.GraphData.NeighbourCursor;
 import dev.hedgerow.cypher.GraphData.NodeSet;
 import dev.hedgerow.cypher.GraphData.PropertyReader;
 import dev.hedgerow.cypher.GraphData.RelationshipSet;
+import dev.hedgerow.cypher.SchemaRule;
 import dev.hedgerow.cypher.ast.Expression;
 import dev.hedgerow.cypher.ast.Expression.Parameter;
 import dev.hedgerow.cypher.ast.ExpressionTree;
@@ -69,6 +70,18 @@ public final class Statistics {
     public RelationshipSet relationships(@Nullable LabelExpression types) {
         return relationships.computeIfAbsent(
                 Optional.ofNullable(types), _ -> graph.relationships(Labels.predicate(types)));
+    }
+
+    /** Whether a constraint leaves at most one node with a label for values of some properties. */
+    boolean isUnique(@Nullable LabelExpression labels, Set<String> properties) {
+        return labels instanceof LabelExpression.Name(String label, _)
+                && graph.vocabulary().rules().stream()
+                        .anyMatch(rule ->
+                                (rule.kind() == SchemaRule.Kind.UNIQUENESS
+                                                || rule.kind() == SchemaRule.Kind.KEY)
+                                        && rule.isOfNodes()
+                                        && rule.label().equals(label)
+                                        && properties.containsAll(rule.properties()));
     }
 
     /**
