@@ -35,7 +35,10 @@ import org.eclipse.jetty.util.thread.QueuedThreadPool;
 /** HTTP/1.1 server. Each call runs on a virtual thread. */
 public final class HttpServer implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(HttpServer.class.getName());
-    private static final int JETTY_THREADS = 8;
+
+    /** Besides one selector for each CPU. */
+    private static final int JETTY_THREADS = 7;
+
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
     private final Server server;
@@ -91,7 +94,8 @@ public final class HttpServer implements AutoCloseable {
     public static HttpServer start(
             Settings settings, Routes routes, Environment environment, MeterRegistry meters) {
         Limits limits = settings.limits();
-        QueuedThreadPool threads = new QueuedThreadPool(JETTY_THREADS, 2);
+        int selectors = Runtime.getRuntime().availableProcessors();
+        QueuedThreadPool threads = new QueuedThreadPool(selectors + JETTY_THREADS, 2);
         threads.setName("http");
         Server server = new Server(threads);
         HttpConfiguration http = new HttpConfiguration();
@@ -106,7 +110,8 @@ public final class HttpServer implements AutoCloseable {
                         UriCompliance.Violation.AMBIGUOUS_PATH_SEPARATOR,
                         UriCompliance.Violation.AMBIGUOUS_PATH_ENCODING,
                         UriCompliance.Violation.AMBIGUOUS_EMPTY_SEGMENT));
-        ServerConnector connector = new ServerConnector(server, protocols(http, settings.tls()));
+        ServerConnector connector =
+                new ServerConnector(server, 1, selectors, protocols(http, settings.tls()));
         connector.setHost(settings.address().getHostString());
         connector.setPort(settings.address().getPort());
         connector.setIdleTimeout(limits.timeouts().idle().toMillis());

@@ -9,6 +9,7 @@ import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
+import dev.hedgerow.kernel.InlineThread;
 import dev.hedgerow.kernel.Span;
 import dev.hedgerow.kernel.Tracer;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -29,13 +30,15 @@ import org.eclipse.jetty.util.Callback;
 /**
  * Passes requests from Jetty to their handlers, and responses back.
  *
- * <p>Jetty's threads only parse headers and write data that is ready. Each call runs on a virtual
- * thread. So slow calls and clients never prevent Jetty from accepting connections, from enforcing
- * timeouts and from answering probes.
+ * <p>Each call runs on a virtual thread. Jetty's threads parse headers, write data that is ready,
+ * and lend themselves to short statements as to an {@link InlineThread}. So slow calls and clients
+ * never prevent Jetty from accepting connections, from enforcing timeouts and from answering
+ * probes.
  */
 final class JettyHandler extends Handler.Abstract.NonBlocking {
     private static final System.Logger LOG = System.getLogger("dev.hedgerow.requests");
     private static final Duration SLOW = Duration.ofSeconds(1);
+    private static final int INLINE_BYTES_MAX = 8 << 10;
 
     private final HttpServer.Settings settings;
     private final Routes routes;
@@ -84,18 +87,27 @@ final class JettyHandler extends Handler.Abstract.NonBlocking {
             meters.count(request.getMethod(), found.route().path(), reply.status(), took);
             writer.writeLater(reply, callback);
         } else {
-            environment
-                    .threads()
-                    .start(
-                            "http",
-                            () ->
-                                    active.request()
-                                            .run(() ->
-                                                    run(
-                                                            request, match, response, writer,
-                                                            active, callback)));
+            Runnable call =
+                    () ->
+                            active.request()
+                                    .run(() ->
+                                            run(
+                                                    request, match, response, writer, active,
+                                                    callback));
+            if (startsInline(request, match)) {
+                var _ = environment.threads().startInline("http", call);
+            } else {
+                environment.threads().start("http", call);
+            }
         }
         return true;
+    }
+
+    private static boolean startsInline(Request request, Routes.Match match) {
+        return match instanceof Routes.Match.Found found
+                && found.route().inline()
+                && request.getLength() >= 0
+                && request.getLength() <= INLINE_BYTES_MAX;
     }
 
     private static EndPoint connection(Request request) {

@@ -5,6 +5,7 @@ import dev.hedgerow.api.Query;
 import dev.hedgerow.api.TransactionEndpoints;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.InlineThread;
 import dev.hedgerow.kernel.SpellingSuggester;
 import dev.hedgerow.kernel.Violation;
 import java.io.IOException;
@@ -144,6 +145,7 @@ final class JsonBodies {
                     public void write(byte[] bytes, int from, int count) {
                         long more = memory(length + count) - memory(length);
                         if (more > 0) {
+                            InlineThread.offload();
                             reservation.take(more);
                         }
                         length += count;

@@ -179,12 +179,11 @@ public final class Tunnels {
 
         private void apply(TunnelRequest request) {
             switch (request.operation()) {
-                case PART -> inbox.put(request.body());
+                case PART -> inbox.put(List.of(request.body()));
                 case LAST_PART -> {
                     state = TunnelRequest.BUSY;
                     messages++;
-                    inbox.put(request.body());
-                    inbox.put(new byte[0]);
+                    inbox.put(List.of(request.body(), new byte[0]));
                 }
                 case CLOSE -> remove();
                 case OPEN, POLL -> {}

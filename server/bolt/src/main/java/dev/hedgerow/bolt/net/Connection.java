@@ -7,6 +7,7 @@ import dev.hedgerow.bolt.session.Link;
 import dev.hedgerow.bolt.session.Session;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
+import dev.hedgerow.kernel.InlineThread;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -17,12 +18,15 @@ import io.netty.channel.ChannelPromise;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One socket: it negotiates the version, passes chunks to the session's inbox, and sends its
@@ -51,6 +55,12 @@ final class Connection extends ByteToMessageDecoder implements Link {
     private volatile State state = State.ANONYMOUS;
     private volatile long idleSince;
     private volatile Write last;
+
+    /** Set before the first byte is read. */
+    private @Nullable InlineThread session;
+
+    /** What the session has sent inline, for the loop to write when it has its thread back. */
+    private @Nullable Runnable inlineWrite;
 
     private final AtomicBoolean isProbing = new AtomicBoolean();
 
@@ -82,10 +92,10 @@ final class Connection extends ByteToMessageDecoder implements Link {
                         ((InetSocketAddress) channel.remoteAddress())
                                 .getAddress()
                                 .getHostAddress());
-        var _ =
+        session =
                 context.environment()
                         .threads()
-                        .start("bolt", new Session(context, inbox, this, driver));
+                        .startInline("bolt", new Session(context, inbox, this, driver));
         long period = context.settings().limits().silence().toNanos() / 4;
         var timer =
                 channel.eventLoop()
@@ -135,12 +145,23 @@ final class Connection extends ByteToMessageDecoder implements Link {
         if (version < 0) {
             handshake(in);
         }
+        var chunks = new ArrayList<byte[]>();
         while (version >= 0
                 && in.readableBytes() >= Short.BYTES
                 && in.readableBytes() >= Short.BYTES + in.getUnsignedShort(in.readerIndex())) {
             var chunk = new byte[in.readUnsignedShort()];
             in.readBytes(chunk);
-            inbox.put(chunk);
+            chunks.add(chunk);
+        }
+        if (chunks.isEmpty()) {
+            return;
+        }
+        // All at once, so that the session finds a PULL behind its RUN.
+        Objects.requireNonNull(session).wake(() -> inbox.put(chunks));
+        Runnable write = inlineWrite;
+        if (write != null) {
+            inlineWrite = null;
+            write.run();
         }
     }
 
@@ -206,7 +227,16 @@ final class Connection extends ByteToMessageDecoder implements Link {
         }
         ChannelPromise promise = channel.newPromise();
         last = new Write(promise, PackStreamWriter.endsInMessage(chunks));
-        var _ = channel.writeAndFlush(Unpooled.wrappedBuffer(chunks), promise);
+        Runnable write =
+                () -> {
+                    var _ = channel.writeAndFlush(Unpooled.wrappedBuffer(chunks), promise);
+                };
+        if (InlineThread.isInline()) {
+            // Netty would take the session for another thread, and wake its own selector.
+            inlineWrite = write;
+        } else {
+            write.run();
+        }
         return true;
     }
 

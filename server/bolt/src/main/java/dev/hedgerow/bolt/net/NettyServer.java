@@ -34,7 +34,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Accepts the connections of Bolt, and bounds their number. */
 public final class NettyServer {
-    private static final int LOOPS_MAX = 4;
     private static final int BACKLOG = 1024;
     private static final Duration GRACE = Duration.ofSeconds(5);
 
@@ -60,7 +59,7 @@ public final class NettyServer {
                                         () -> FastThreadLocalThread.runWithFastThreadLocal(loop));
         this.loops =
                 new MultiThreadIoEventLoopGroup(
-                        Math.clamp(Runtime.getRuntime().availableProcessors() / 2, 1, LOOPS_MAX),
+                        Runtime.getRuntime().availableProcessors(),
                         threads,
                         NioIoHandler.newFactory());
         ChannelFuture bound =

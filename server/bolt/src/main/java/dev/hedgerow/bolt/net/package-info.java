@@ -1,6 +1,7 @@
 /**
- * Sockets, TLS, the handshake and the chunks of Bolt, on Netty. The event loops never decode a
- * message, and stop reading from a connection whose session is behind.
+ * Sockets, TLS, the handshake and the chunks of Bolt, on Netty. An event loop runs a session
+ * {@linkplain dev.hedgerow.kernel.InlineThread inline} while its request is short, and stops
+ * reading from a connection whose session is behind.
  */
 @NullMarked
 package dev.hedgerow.bolt.net;

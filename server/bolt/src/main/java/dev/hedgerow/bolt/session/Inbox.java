@@ -6,6 +6,7 @@ import dev.hedgerow.kernel.Deadline;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
+import java.util.List;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
@@ -43,23 +44,25 @@ public final class Inbox {
         this.reads = reads;
     }
 
-    /** Adds a chunk. A {@code RESET} takes effect at once, before the requests that precede it. */
-    public void put(byte[] chunk) {
-        locked(() -> {
-            // between messages, an empty chunk only keeps the connection alive
-            if (hasEnded || (chunk.length == 0 && !isInMessage)) {
-                return;
-            }
-            if (chunk.length == 0 && isAtReset) {
-                resets++;
-                cancellation.request();
-            }
-            isAtReset = !isInMessage && Arrays.equals(chunk, RESET);
-            isInMessage = chunk.length > 0;
-            chunks.add(chunk);
-            count(chunk.length + CHUNK_OVERHEAD);
-            changed.signal();
-        });
+    /** Adds chunks. A {@code RESET} takes effect at once, before the requests that precede it. */
+    public void put(List<byte[]> more) {
+        locked(() -> more.forEach(this::add));
+    }
+
+    private void add(byte[] chunk) {
+        // between messages, an empty chunk only keeps the connection alive
+        if (hasEnded || (chunk.length == 0 && !isInMessage)) {
+            return;
+        }
+        if (chunk.length == 0 && isAtReset) {
+            resets++;
+            cancellation.request();
+        }
+        isAtReset = !isInMessage && Arrays.equals(chunk, RESET);
+        isInMessage = chunk.length > 0;
+        chunks.add(chunk);
+        count(chunk.length + CHUNK_OVERHEAD);
+        changed.signal();
     }
 
     private void count(int more) {

@@ -19,6 +19,7 @@ import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
+import dev.hedgerow.kernel.InlineThread;
 import dev.hedgerow.kernel.Span;
 import dev.hedgerow.kernel.Tracer;
 import java.lang.System.Logger.Level;
@@ -298,6 +299,7 @@ public final class Session implements Runnable {
     }
 
     private Optional<Login> inSession() {
+        InlineThread.offload();
         return password.map(given -> given.inSession(context.core().signIns()));
     }
 
@@ -433,6 +435,7 @@ public final class Session implements Runnable {
     }
 
     private OpenTransaction through(Tunnel tunnel, boolean mayWrite) {
+        InlineThread.offload();
         return new RemoteTransaction(
                 wire, tunnel, isAutoCommit, mayWrite, inbox.cancellation(), context);
     }

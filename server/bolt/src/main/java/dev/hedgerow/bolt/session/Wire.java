@@ -7,6 +7,7 @@ import dev.hedgerow.bolt.session.Session.Context;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.InlineThread;
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 import java.util.List;
@@ -19,6 +20,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class Wire {
     private static final int ANONYMOUS_BYTES_MAX = 64 << 10;
+
+    /** Larger messages are decoded outside the event loop. */
+    private static final int INLINE_BYTES_MAX = 8 << 10;
+
     private static final int SUCCESS = 0x70;
     private static final int RECORD = 0x71;
     private static final int IGNORED = 0x7E;
@@ -71,8 +76,12 @@ final class Wire {
         if (first == null) {
             return null;
         }
-        if (state != Link.State.ANONYMOUS) {
+        if (state == Link.State.ANONYMOUS) {
+            // A logon can hash a password.
+            InlineThread.offload();
+        } else {
             link.enter(Link.State.IN_TRANSACTION);
+            InlineThread.checkpoint();
         }
         requests++;
         kind = "unknown";
@@ -116,6 +125,9 @@ final class Wire {
         long size = 0;
         for (byte[] chunk = first; chunk.length > 0; chunk = chunk(logon)) {
             size += chunk.length;
+            if (size > INLINE_BYTES_MAX) {
+                InlineThread.offload();
+            }
             if (size > max) {
                 throw Status.violation(
                         "The Bolt message exceeds the limit of %,d KiB. Send smaller batches."

@@ -13,6 +13,7 @@ import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.InlineThread;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.server.rest.RestContext;
 import java.io.ByteArrayInputStream;
@@ -153,6 +154,7 @@ public final class CellClient implements CellNetwork, AutoCloseable {
 
         /** Waits for the headers of the response; fails like {@link #failed}. */
         HttpResponse<InputStream> send(HttpRequest.Builder request, boolean canRepeat) {
+            InlineThread.offload();
             var pending =
                     client(peer)
                             .sendAsync(

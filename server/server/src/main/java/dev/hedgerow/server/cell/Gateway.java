@@ -2,6 +2,7 @@ package dev.hedgerow.server.cell;
 
 import dev.hedgerow.api.Endpoint;
 import dev.hedgerow.api.QueryEndpoints;
+import dev.hedgerow.api.StoredQueryEndpoints;
 import dev.hedgerow.cells.CellLink;
 import dev.hedgerow.cluster.Cluster;
 import dev.hedgerow.cluster.ClusterMember;
@@ -38,6 +39,11 @@ public final class Gateway {
     private static final int JOIN_BYTES_MAX = 1 << 10;
     private static final Set<Failure> MAYBE_ELSEWHERE =
             Set.of(Failure.GRAPH_NOT_FOUND, Failure.OPERATION_NOT_FOUND, Failure.MOVED);
+
+    /** The engine takes these off Jetty's thread unless they are short reads. */
+    private static final Set<Endpoint<?, ?>> STATEMENTS =
+            Set.of(QueryEndpoints.QUERY, StoredQueryEndpoints.RUN_STORED_QUERY);
+
     private final RestContext context;
     private final Environment environment;
 
@@ -62,11 +68,14 @@ public final class Gateway {
     /** The REST API of the whole fleet. */
     public List<HttpRoute> routes() {
         return Stream.concat(
-                        RestContext.endpoints().stream()
-                                .map(endpoint ->
-                                        HttpRoute.of(endpoint, call -> handle(endpoint, call))),
+                        RestContext.endpoints().stream().map(this::route),
                         context.sessions().routes().stream())
                 .toList();
+    }
+
+    private HttpRoute route(Endpoint<?, ?> endpoint) {
+        var route = HttpRoute.of(endpoint, call -> handle(endpoint, call));
+        return STATEMENTS.contains(endpoint) ? route.startingInline() : route;
     }
 
     /** The calls between cells, which are no part of the API. */

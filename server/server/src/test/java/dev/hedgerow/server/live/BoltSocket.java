@@ -2,7 +2,6 @@ package dev.hedgerow.server.live;
 
 import dev.hedgerow.bolt.packstream.PackStreamReader;
 import dev.hedgerow.bolt.packstream.PackStreamWriter;
-import dev.hedgerow.bolt.packstream.Structure;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -11,6 +10,7 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -33,6 +33,8 @@ public final class BoltSocket implements AutoCloseable {
     private final Socket socket;
     private final DataInputStream in;
     private final PackStreamWriter out = new PackStreamWriter(this::raw);
+    private boolean isCollecting;
+    private byte[] last = {};
 
     /** Connects without a handshake. */
     public BoltSocket(int port) throws IOException {
@@ -68,6 +70,16 @@ public final class BoltSocket implements AutoCloseable {
 
     public void send(int tag, Object... fields) {
         out.message(tag, fields);
+        if (!isCollecting) {
+            out.flush();
+        }
+    }
+
+    /** Puts the messages that some code sends into one packet, as drivers do. */
+    public void together(Runnable sending) {
+        isCollecting = true;
+        sending.run();
+        isCollecting = false;
         out.flush();
     }
 
@@ -91,15 +103,19 @@ public final class BoltSocket implements AutoCloseable {
         } catch (IOException _) {
             return "CLOSED";
         }
-        String kind = RESPONSES.get(message.toByteArray()[1] & 0xFF);
+        last = message.toByteArray();
+        String kind = RESPONSES.get(last[1] & 0xFF);
         if (kind != null) {
             return kind;
         }
-        Structure failure = PackStreamReader.read(message.toByteArray(), _ -> {});
         return String.valueOf(
-                        ((Map<?, ?>) Objects.requireNonNull(failure.fields().getFirst()))
-                                .get("code"))
+                        ((Map<?, ?>) Objects.requireNonNull(lastFields().getFirst())).get("code"))
                 .replaceAll(".*\\.", "");
+    }
+
+    /** The fields of the last {@link #answer}. */
+    public List<@Nullable Object> lastFields() {
+        return PackStreamReader.read(last, _ -> {}).fields();
     }
 
     /** Reads the header of a chunk, and returns whether it is a keep-alive chunk. */

@@ -100,18 +100,54 @@ public final class LiveServer implements AutoCloseable {
 
     /** A server that joins the cluster of another one. */
     public static LiveServer joining(Path folder, LiveServer member) throws IOException {
+        return new LiveServer(
+                folder,
+                Limits.DEFAULT,
+                Quotas.DEFAULT,
+                new Mode(invitation(folder, member), false, Optional.empty()));
+    }
+
+    private static ClusterOptions invitation(Path folder, LiveServer member) throws IOException {
         String token = member.post("/v1/cluster/tokens", Map.of()).text("token");
         if (!member.runtime.core().accessTokens().areHere()) {
             Files.writeString(
                     Files.createDirectories(folder.resolve("data")).resolve("token"), member.token);
         }
-        var options =
-                new ClusterOptions(
-                        ClusterOptions.ALONE.address(),
-                        ClusterOptions.ALONE.logBytes(),
-                        Optional.of(new ServerConfiguration.Join(member.url(""), token)));
-        return new LiveServer(
-                folder, Limits.DEFAULT, Quotas.DEFAULT, new Mode(options, false, Optional.empty()));
+        return new ClusterOptions(
+                ClusterOptions.ALONE.address(),
+                ClusterOptions.ALONE.logBytes(),
+                Optional.of(new ServerConfiguration.Join(member.url(""), token)));
+    }
+
+    /**
+     * What the servers of {@link #start} have in common.
+     *
+     * @param flags as in {@link #withFlags}
+     * @param readCacheBytes 0 turns the caches of tokens, names and branches off
+     */
+    public record Setup(
+            Environment machine, Quotas quotas, List<String> flags, long readCacheBytes) {}
+
+    /** Starts one server that runs alone, or several that form a cluster. */
+    public static List<LiveServer> start(Path folder, int count, Setup setup) throws IOException {
+        var tuning =
+                new Tuning(BULK_ROWS, TRANSACTION_BYTES, 1, route -> route, setup.readCacheBytes());
+        var all = new ArrayList<LiveServer>();
+        for (int i = 0; i < count; i++) {
+            Path own = folder.resolve(String.valueOf(i));
+            ClusterOptions cluster =
+                    i == 0 ? ClusterOptions.ALONE : invitation(own, all.getFirst());
+            var mode =
+                    new Mode(
+                            cluster,
+                            i == 0 && count > 1,
+                            Optional.empty(),
+                            List.of(),
+                            setup.flags(),
+                            tuning);
+            all.add(new LiveServer(own, Limits.DEFAULT, setup.quotas(), mode, setup.machine()));
+        }
+        return all;
     }
 
     /** The only server of a cluster, whose port uses TLS. */
@@ -140,7 +176,21 @@ public final class LiveServer implements AutoCloseable {
             int bulkRows,
             long transactionBytes,
             int passwordIterations,
-            UnaryOperator<Route> routes) {
+            UnaryOperator<Route> routes,
+            long readCacheBytes) {
+        Tuning(
+                int bulkRows,
+                long transactionBytes,
+                int passwordIterations,
+                UnaryOperator<Route> routes) {
+            this(
+                    bulkRows,
+                    transactionBytes,
+                    passwordIterations,
+                    routes,
+                    StoreOptions.Memory.DEFAULT.derived());
+        }
+
         Tuning(int bulkRows, long transactionBytes, int passwordIterations) {
             this(bulkRows, transactionBytes, passwordIterations, route -> route);
         }
@@ -328,7 +378,9 @@ public final class LiveServer implements AutoCloseable {
                         mode.tuning().bulkRows(),
                         mode.tuning().transactionBytes()),
                 new ServerConfiguration.StoreSettings(
-                        Optional.empty(), StoreOptions.Memory.DEFAULT.storage()),
+                        Optional.empty(),
+                        StoreOptions.Memory.DEFAULT.storage(),
+                        mode.tuning().readCacheBytes()),
                 quotas,
                 flagged.logging(),
                 mode.cluster(),
