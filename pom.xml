@@ -465,6 +465,15 @@
                   <arguments>
                     <argument>-XX:+UseParallelGC</argument>
                     <argument>-Xmx2g</argument>
+                    <argument>-Xms1g</argument>
+                    <argument>-XX:+IgnoreUnrecognizedVMOptions</argument>
+                    <argument>-XX:+UseTransparentHugePages</argument>
+                    <!-- With smaller units, C2 reaches the code of hundreds of checks sooner, and for less CPU time. -->
+                    <argument>-XX:FreqInlineSize=60</argument>
+                    <argument>-XX:MaxInlineLevel=5</argument>
+                    <argument>-XX:InlineSmallCode=1000</argument>
+                    <argument>-XX:-DoEscapeAnalysis</argument>
+                    <argument>-XX:LoopOptsCount=5</argument>
                     <argument>@dist/tools/javac.options</argument>
                     <argument>-classpath</argument>
                     <classpath/>

@@ -10,7 +10,9 @@ private static final List<String> OPTIONS =
                 "--processor-path=dist/tools",
                 "-XDcompilePolicy=simple",
                 "-XDaddTypeAnnotationsToSymbol=true",
-                "--should-stop=ifError=FLOW");
+                "--should-stop=ifError=FLOW",
+                // the build has generated the classes
+                "--should-stop=ifNoError=FLOW");
 
 private static final String PLUGIN =
         "-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true"
@@ -31,7 +33,11 @@ void main(String[] arguments) throws IOException {
                     Files.readAllLines(Path.of(arguments[0])).stream()
                             .map(Path::of)
                             .collect(Collectors.groupingBy(file -> directoryOf(file)))
-                            .entrySet());
+                            .entrySet()
+                            .stream()
+                            // the largest first, so that all threads end together
+                            .sorted(Comparator.comparingInt(each -> -each.getValue().size()))
+                            .toList());
     long failed =
             IntStream.range(0, Math.min(4, Runtime.getRuntime().availableProcessors()))
                     .parallel()
@@ -79,7 +85,6 @@ private static boolean passes(Path directory, List<Path> sources) {
         // A program of one file has no package.
         options.add(isSourceSet(directory) ? PLUGIN : PLUGIN + " -Xep:DefaultPackage:OFF");
         options.addAll(List.of("-classpath", classPathOf(directory)));
-        options.addAll(List.of("-d", Path.of("target/lint").resolve(directory).toString()));
         var units = files.getJavaFileObjectsFromPaths(sources);
         // With -Werror, Error Prone would stop after the first file that has a warning.
         var _ = compiler.getTask(null, files, findings, options, null, units).call();
