@@ -28,6 +28,15 @@ import org.junit.jupiter.api.Assumptions;
  */
 public final class Postgres implements AutoCloseable {
     public static final String PASSWORD = "s3cret-of-the-tests";
+
+    /**
+     * The SCRAM secret (RFC 5803) of that password, with one iteration. PostgreSQL's 4,096 would
+     * cost each connection more than most of its statements.
+     */
+    private static final String SECRET =
+            "SCRAM-SHA-256$1:aGVkZ2Vyb3c=$XbuVOESiUdWYmvymOW/+3l2YoubmDLJ0j4XrCilL8bA="
+                    + ":2YI3LORrxgdu7YEWNRMFvRtwQxEU03W+xRkK41vObSI=";
+
     private static final boolean IS_ROOT = System.getProperty("user.name").equals("root");
 
     private final Path programs;
@@ -38,7 +47,7 @@ public final class Postgres implements AutoCloseable {
         this.programs = programs;
         folder = Files.createTempDirectory("hedgerow-postgres");
         Files.setPosixFilePermissions(
-                Files.writeString(folder.resolve("password"), PASSWORD),
+                Files.writeString(folder.resolve("password"), SECRET),
                 PosixFilePermissions.fromString("rw-r--r--"));
         if (IS_ROOT) {
             Files.setOwner(
