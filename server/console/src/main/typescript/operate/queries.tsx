@@ -74,7 +74,11 @@ function Running() {
                     <code>{query.id}</code> on {query.graph} is rolled back, and loses what it has not committed.
                 </p>
             </Confirm>,
-            <code className="wrapped">{query.cypher}</code>,
+            query.cypher ? (
+                <code className="wrapped">{query.cypher}</code>
+            ) : (
+                <span className="muted">None running</span>
+            ),
             query.graph,
             query.actor,
             <Time of={query.since} />,
