@@ -71,7 +71,7 @@ await memory(`
 const row = (text) => page.locator("tbody tr", { hasText: text });
 async function type(cells, column, text) {
     await cells.locator(`[data-cell$=" ${column}"]`).dblclick();
-    await page.locator("td.editing > *").fill(text);
+    await page.locator("td.editing :is(input, textarea)").fill(text);
     await page.keyboard.press("Enter");
 }
 
