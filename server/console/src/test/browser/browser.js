@@ -23,7 +23,8 @@ export async function control(command) {
 
 const browser = await chromium.launch({
     ...(CHROMIUM ? { executablePath: CHROMIUM } : {}),
-    args: ["--no-sandbox"],
+    // an emulated GPU costs more CPU time than drawing without one
+    args: ["--no-sandbox", "--disable-gpu"],
 });
 export const context = await browser.newContext({ viewport: { width: 1440, height: 1000 } });
 context.setDefaultTimeout(WAIT_MS);
@@ -60,6 +61,24 @@ export async function step(name, work) {
         await end();
         process.exit();
     }
+}
+
+/** Saves the page in the dark theme, as on a laptop and on a phone, if there is a folder SCREENSHOTS. */
+export async function picture(name) {
+    if (!SCREENSHOTS) {
+        return;
+    }
+    const size = page.viewportSize();
+    await page.emulateMedia({ colorScheme: "dark" });
+    for (const width of [1280, 390]) {
+        await page.setViewportSize({ width, height: 844 });
+        await page.screenshot({
+            path: `${SCREENSHOTS}/${name.replaceAll(/\W+/g, "-")}-${width}.png`,
+            animations: "disabled",
+        });
+    }
+    await page.emulateMedia({ colorScheme: "light" });
+    await page.setViewportSize(size);
 }
 
 /** {@link checkAccessibility}, and compares the layout in both themes. */

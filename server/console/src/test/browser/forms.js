@@ -3,7 +3,7 @@
  * say about states that others have caused. The server needs an archive location.
  */
 import assert from "node:assert/strict";
-import { SERVER_LINK, api, context, end, link, page, step } from "./browser.js";
+import { SERVER_LINK, api, context, end, link, page, picture, step } from "./browser.js";
 
 const SHOP = "/v1/graphs/shop";
 const SCHEMA = "node Item { id: I64 @key  name: String? }";
@@ -424,12 +424,15 @@ for (const form of FORMS) {
         await form.before?.();
         await page.goto(link(typeof form.at === "string" ? form.at : form.at()));
         await (form.row && expand(form.row));
+        await button(form.open).last().waitFor();
+        await picture(`page ${form.open}`);
         writes.length = 0;
         await open(form, form.fill ?? {});
         for (const text of form.says ?? []) {
             await dialog.filter({ hasText: text }).waitFor();
         }
         assert.deepEqual(writes, []);
+        await picture(`dialog ${form.open}`);
         if (form.rival) {
             await meetRival(form);
             await open(form, { ...form.fill, ...form.again });
@@ -549,6 +552,7 @@ await step("a cancelled schema change says what it left, and operations keep the
     await shows("It changed nothing: main kept its schema and its values.");
     await page.locator(".chosen li.cancelled", { hasText: "migrate" }).waitFor();
     await page.locator("summary", { hasText: /^restoreshop/ }).waitFor();
+    await picture("cancelled operation");
     assert.doesNotMatch((await page.locator("summary").allInnerTexts()).join(), /gr_/);
 });
 

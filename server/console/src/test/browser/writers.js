@@ -1,7 +1,7 @@
 /** Values and edits under a second writer, a delayed answer, a lost answer, a double click and a change of user. */
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
-import { SERVER_LINK, SERVER_TOKEN, SERVER_URL, api, context, end, link, page, step } from "./browser.js";
+import { SERVER_LINK, SERVER_TOKEN, SERVER_URL, api, context, end, link, page, picture, step } from "./browser.js";
 
 const BIG = "1234567890123456789";
 const SCHEMA = `
@@ -89,6 +89,14 @@ async function holdAnswer() {
     return () => held.promise;
 }
 
+/** Advances the clock of the page until it repeats its write. */
+async function skipToRetry() {
+    const repeated = page.waitForRequest(isWrite);
+    while (!(await Promise.race([repeated, page.waitForTimeout(50)]))) {
+        await page.clock.fastForward(1500);
+    }
+}
+
 async function signIn(user, secret, on = page) {
     await on.getByLabel("User name").fill(user);
     await on.getByLabel("Password, or an access token").fill(secret);
@@ -157,11 +165,13 @@ const TROUBLES = {
         const answer = await holdAnswer();
         await send.click();
         await (await answer()).lose();
+        await skipToRetry();
     },
     "a proxy's error": async (send) => {
         const answer = await holdAnswer();
         await send.click();
         await (await answer()).replace({ status: 504, contentType: "text/html", body: "<h1>Timeout</h1>" });
+        await skipToRetry();
     },
     "a double click and a delayed answer": async (send) => {
         const answer = await holdAnswer();
@@ -170,6 +180,7 @@ const TROUBLES = {
     },
 };
 
+await page.clock.install();
 await page.goto(SERVER_LINK);
 await button("Sign out").waitFor();
 
@@ -457,6 +468,7 @@ await step("an import keeps its digits, and its files stay with their graph", as
     await page.getByLabel("Date patterns of till.csv").fill("day=dd/MM/yyyy");
     await page.keyboard.press("Enter");
     await page.getByText("day has dates that can begin").waitFor({ state: "detached" });
+    await picture("import options");
     await page.getByLabel("Name of the graph").fill("my till");
     await page.getByText("The name must be a letter").waitFor();
     await page.getByLabel("Name of the graph").fill("till");

@@ -42,11 +42,12 @@ final class ConsoleTest {
 
     @TempDir Path folder;
 
+    /** The first of these programs that is on the path. */
     private static Path program(String... names) {
+        String[] places = System.getenv("PATH").split(":", -1);
         List<Path> found =
-                Stream.of(System.getenv("PATH").split(":", -1))
-                        .map(Path::of)
-                        .flatMap(place -> Stream.of(names).map(place::resolve))
+                Stream.of(names)
+                        .flatMap(name -> Stream.of(places).map(place -> Path.of(place, name)))
                         .filter(Files::isExecutable)
                         .toList();
         assumeTrue(!found.isEmpty(), () -> "There is no " + String.join(" or ", names));
@@ -67,10 +68,9 @@ final class ConsoleTest {
 
     static ProcessBuilder browser(String script) {
         var builder = command(program("node").toString(), "src/test/browser/" + script);
-        builder.environment()
-                .put(
-                        "CHROMIUM",
-                        program("chromium", "chromium-browser", "google-chrome").toString());
+        Path chromium =
+                program("chromium-headless-shell", "chromium", "chromium-browser", "google-chrome");
+        builder.environment().put("CHROMIUM", chromium.toString());
         return builder;
     }
 
@@ -133,6 +133,20 @@ final class ConsoleTest {
         }
     }
 
+    private String runWithPasswords(String script, String... flags) throws IOException {
+        ProcessBuilder browser = browser(script);
+        try (var server =
+                new PackagedServer(
+                        PackagedServer.distribution(),
+                        folder.resolve("data"),
+                        Environment.system(),
+                        List.of(flags))) {
+            server.expectPasswords(folder);
+            server.start();
+            return run(browser, List.of(server));
+        }
+    }
+
     @Test
     @SystemTier
     void queriesWorkInABrowser() throws IOException {
@@ -149,24 +163,15 @@ final class ConsoleTest {
     @Test
     @SystemTier
     void formsSendOnceAndLoseNothingInABrowser() throws IOException {
-        ProcessBuilder browser = browser("forms.js");
         Path archive = Files.createDirectory(folder.resolve("archive"));
-        List<String> flags = List.of("--archive-location", archive.toString());
-        try (var server =
-                new PackagedServer(
-                        PackagedServer.distribution(),
-                        folder.resolve("data"),
-                        Environment.system(),
-                        flags)) {
-            server.start();
-            assertThat(run(browser, List.of(server))).endsWith(PASSED);
-        }
+        assertThat(runWithPasswords("forms.js", "--archive-location", archive.toString()))
+                .endsWith(PASSED);
     }
 
     @Test
     @SystemTier
     void valuesAndEditsOutlastOtherWritersAndLostAnswers() throws IOException {
-        assertThat(run("writers.js", PackagedServer.distribution())).endsWith(PASSED);
+        assertThat(runWithPasswords("writers.js")).endsWith(PASSED);
     }
 
     @Test

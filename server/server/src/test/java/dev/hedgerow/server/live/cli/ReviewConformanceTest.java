@@ -104,10 +104,10 @@ final class ReviewConformanceTest {
     }
 
     private static String program(String... names) {
+        String[] places = System.getenv("PATH").split(File.pathSeparator, -1);
         Optional<Path> found =
-                Stream.of(System.getenv("PATH").split(File.pathSeparator, -1))
-                        .flatMap(
-                                directory -> Stream.of(names).map(name -> Path.of(directory, name)))
+                Stream.of(names)
+                        .flatMap(name -> Stream.of(places).map(place -> Path.of(place, name)))
                         .filter(Files::isExecutable)
                         .findFirst();
         assumeTrue(found.isPresent(), () -> "There is no " + String.join(" or ", names));
@@ -156,7 +156,11 @@ final class ReviewConformanceTest {
         var variables =
                 Map.of(
                         "CHROMIUM",
-                        program("chromium", "chromium-browser", "google-chrome"),
+                        program(
+                                "chromium-headless-shell",
+                                "chromium",
+                                "chromium-browser",
+                                "google-chrome"),
                         "SERVER_URL",
                         "http://127.0.0.1:" + server.port(),
                         "SERVER_TOKEN",
