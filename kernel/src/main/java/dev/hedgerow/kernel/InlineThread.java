@@ -2,7 +2,6 @@ package dev.hedgerow.kernel;
 
 import java.time.Duration;
 import java.util.concurrent.Executor;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,17 +47,12 @@ public final class InlineThread {
         this.carriers = carriers;
     }
 
-    /**
-     * Starts a thread, and runs it inline.
-     *
-     * @param builder of virtual threads with a given scheduler
-     * @param carriers the scheduler of all other virtual threads
-     */
-    public static InlineThread start(
-            Function<Executor, Thread.Builder> builder, Executor carriers, Runnable body) {
-        var inline = new InlineThread(carriers);
+    /** Starts a thread, and runs it inline. */
+    public static InlineThread start(CustomSchedulers jdk, String name, Runnable body) {
+        var inline = new InlineThread(jdk.carriers());
         Thread thread =
-                builder.apply(inline::schedule)
+                jdk.builder(inline::schedule)
+                        .name(name)
                         .unstarted(() -> ScopedValue.where(CURRENT, inline).run(body));
         inline.wake(thread::start);
         return inline;

@@ -30,15 +30,11 @@ import dev.hedgerow.search.SearchIndexes;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -50,9 +46,8 @@ import java.util.function.Predicate;
  * (single flight): a thread registers a {@link VersionTask} before it builds, and others that need
  * the same task wait, and then look into the cache again.
  *
- * <p>One lock guards the {@link VersionCache} and the running tasks. {@link VersionReader} builds
- * outside it. A thread takes tasks in the order target, {@code Slow}, {@code Vectors}, so waits
- * form no cycle.
+ * <p>One lock guards the {@link VersionCache}. {@link VersionReader} builds outside it. A thread
+ * takes tasks in the order target, {@code Slow}, {@code Vectors}, so waits form no cycle.
  */
 public final class GraphVersions {
     private static final System.Logger LOG = System.getLogger(GraphVersions.class.getName());
@@ -69,15 +64,11 @@ public final class GraphVersions {
     private final SearchIndexes search;
     private final VersionVectors vectors;
     private final ReentrantLock lock = new ReentrantLock();
-    private final Condition taskEnded = lock.newCondition();
+    private final RunningTasks tasks;
     private final MergedVersions merged;
 
     @GuardedBy("lock")
     private final VersionCache cache;
-
-    /** With the epoch of the view that each was started for. */
-    @GuardedBy("lock")
-    private final Map<VersionTask, Long> runningTasks = new HashMap<>();
 
     private final ErasureEpochs epochs;
 
@@ -131,6 +122,7 @@ public final class GraphVersions {
             Clock clock, long budget, SearchIndexes search, Optional<Disk> disk, int changesMin) {
         this.clock = clock;
         this.search = search;
+        this.tasks = new RunningTasks(clock);
         this.epochs = new ErasureEpochs(search);
         this.buildMemory = new BuildMemory(budget, this::enforceBudget);
         this.merged = new MergedVersions(budget / MERGED_SHARE);
@@ -278,17 +270,17 @@ public final class GraphVersions {
                 return cached.get();
             }
             InlineThread.offload();
-            if (tryStartTask(task, target)) {
+            if (tasks.tryStart(task, target)) {
                 return buildAndEndTask(target, task, deadline, account);
             }
-            var _ = account.offCpu(() -> await(() -> !isRunning(task), deadline));
+            var _ = account.offCpu(() -> tasks.await(() -> !tasks.isRunning(task), deadline));
         }
     }
 
     private GraphVersion withVectors(
             VersionTarget target, ViewAddress at, GraphVersion found, Deadline deadline) {
         var task = new VersionTask.Vectors(target.graph().id());
-        var _ = await(() -> tryStartTask(task, target), deadline);
+        var _ = tasks.await(() -> tasks.tryStart(task, target), deadline);
         try {
             GraphVersion known = cached(target).orElse(found);
             GraphVersion filled = vectors.filled(target.graph(), at, known, target.view());
@@ -301,25 +293,7 @@ public final class GraphVersions {
             }
             return filled;
         } finally {
-            endTask(task);
-        }
-    }
-
-    private boolean tryStartTask(VersionTask task, VersionTarget target) {
-        lock.lock();
-        try {
-            return runningTasks.putIfAbsent(task, target.view().lineage().epoch()) == null;
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    private boolean isRunning(VersionTask task) {
-        lock.lock();
-        try {
-            return runningTasks.containsKey(task);
-        } finally {
-            lock.unlock();
+            tasks.end(task);
         }
     }
 
@@ -361,18 +335,18 @@ public final class GraphVersions {
                     cached(target)
                             .or(() -> fromCache(target, VersionCache.CHEAP, Optional.empty()));
         } catch (RuntimeException | Error e) {
-            endTask(task);
+            tasks.end(task);
             throw e;
         }
         if (cheap.isPresent()) {
-            endTask(task);
+            tasks.end(task);
             return cheap.get();
         }
         return account.offCpu(() -> {
             try {
                 return buildOffCpu(target, deadline);
             } finally {
-                endTask(task);
+                tasks.end(task);
             }
         });
     }
@@ -383,7 +357,7 @@ public final class GraphVersions {
      */
     private GraphVersion buildOffCpu(VersionTarget target, Deadline deadline) {
         var task = new VersionTask.Slow(target.graph().id());
-        var _ = await(() -> tryStartTask(task, target), deadline);
+        var _ = tasks.await(() -> tasks.tryStart(task, target), deadline);
         try {
             // a damaged file must not be found again
             lock.lock();
@@ -399,17 +373,7 @@ public final class GraphVersions {
                     .or(() -> fromMain(target, max, deadline))
                     .orElseGet(() -> add(target, scan(target, deadline), VersionCache.SCANNED));
         } finally {
-            endTask(task);
-        }
-    }
-
-    private void endTask(VersionTask task) {
-        lock.lock();
-        try {
-            runningTasks.remove(task);
-            taskEnded.signalAll();
-        } finally {
-            lock.unlock();
+            tasks.end(task);
         }
     }
 
@@ -530,7 +494,7 @@ public final class GraphVersions {
     private GraphVersion scan(VersionTarget target, Deadline deadline) {
         assert !lock.isHeldByCurrentThread() : "a scan would block the queries of all graphs";
         Semaphore permits = buildMemory.scans(target.view());
-        var _ = await(permits::tryAcquire, deadline);
+        var _ = tasks.await(permits::tryAcquire, deadline);
         try {
             scans.increment();
             return reader.scan(target.graph(), target.view());
@@ -709,26 +673,6 @@ public final class GraphVersions {
     }
 
     /**
-     * @param condition is tested under the lock
-     */
-    private boolean await(BooleanSupplier condition, Deadline deadline) {
-        lock.lock();
-        try {
-            while (!condition.getAsBoolean()) {
-                if (deadline.passed(clock)) {
-                    throw HedgerowException.of(
-                            Failure.DEADLINE_EXCEEDED,
-                            "Timed out loading the graph into memory. Try again.");
-                }
-                var _ = clock.await(lock, taskEnded, deadline.left(clock));
-            }
-            return true;
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    /**
      * Approximate bytes of all versions and search indexes in memory. Chunks that versions share
      * count once.
      */
@@ -779,12 +723,7 @@ public final class GraphVersions {
         boolean isIdle;
         lock.lock();
         try {
-            isIdle =
-                    enterEpoch(graph, epoch)
-                            && runningTasks.entrySet().stream()
-                                    .noneMatch(task ->
-                                            task.getKey().graph().equals(graph)
-                                                    && task.getValue() < epoch);
+            isIdle = enterEpoch(graph, epoch) && !tasks.hasOlder(graph, epoch);
         } finally {
             lock.unlock();
         }

@@ -1,5 +1,6 @@
 package dev.hedgerow.kernel.system;
 
+import dev.hedgerow.kernel.CustomSchedulers;
 import dev.hedgerow.kernel.InlineThread;
 import dev.hedgerow.kernel.Threads;
 import java.util.Map;
@@ -29,11 +30,7 @@ public final class SystemThreads implements Threads {
     @Override
     public InlineThread startInline(String name, Runnable body) {
         return CustomSchedulers.OF_JDK
-                .map(jdk ->
-                        InlineThread.start(
-                                scheduler -> jdk.builder(scheduler).name(name),
-                                jdk.carriers(),
-                                body))
+                .map(jdk -> InlineThread.start(jdk, name, body))
                 .orElseGet(() -> Threads.super.startInline(name, body));
     }
 

@@ -1,6 +1,6 @@
 package dev.hedgerow.simulationruntime;
 
-import dev.hedgerow.kernel.system.CustomSchedulers;
+import dev.hedgerow.kernel.CustomSchedulers;
 import java.util.concurrent.Executor;
 
 /**

@@ -1,4 +1,4 @@
-package dev.hedgerow.kernel.system;
+package dev.hedgerow.kernel;
 
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
