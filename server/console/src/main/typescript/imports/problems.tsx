@@ -1,7 +1,7 @@
 /** Rows that cannot be loaded as they are, and the decision that changes what happens to them. */
 import { CircleAlert } from "lucide-react";
 import type { RowProblem } from "hedgerow-client/api";
-import { count, plural } from "../base/format";
+import { plural } from "../base/format";
 import { Button } from "../base/parts";
 import type { Choices } from "./run";
 
@@ -158,4 +158,4 @@ export function Problems({
 }
 
 /** `1,060 rows of 3 files` */
-export const size = (rows: number, files: number): string => `${count(rows)} rows of ${plural(files, "file")}`;
+export const size = (rows: number, files: number): string => `${plural(rows, "row")} of ${plural(files, "file")}`;

@@ -2,7 +2,7 @@
 import { useState } from "react";
 import { ArrowRight, KeyRound } from "lucide-react";
 import type { ColumnChoice, FileChoice, Json, NodeType, ProposedTable } from "hedgerow-client/api";
-import { count } from "../base/format";
+import { count, plural } from "../base/format";
 import { Segments, TypeName } from "../base/parts";
 import { text as textOf } from "../base/values";
 
@@ -326,7 +326,7 @@ export function TableCard({
                 )}
                 <span className="space" />
                 <span className="muted">
-                    {count(table.rows)} rows of {table.files.join(", ")}
+                    {plural(table.rows, "row")} of {table.files.join(", ")}
                 </span>
             </header>
             <div className="import-rows" tabIndex={0} role="region" aria-label={`First rows of ${table.type}`}>
