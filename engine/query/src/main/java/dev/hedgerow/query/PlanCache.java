@@ -69,7 +69,16 @@ final class PlanCache {
         }
     }
 
-    record Prepared(PreparedQuery query, PlanNotes notes) {}
+    record Prepared(PreparedQuery query, PlanNotes notes) {
+        /**
+         * Only a read without procedures, whose last execution was short, may occupy an event loop.
+         */
+        void offloadUnlessShort() {
+            if (!notes.wasShort() || query.isUpdate() || query.callsProcedures()) {
+                InlineThread.offload();
+            }
+        }
+    }
 
     /** A plan with the graph that used it last, about which its warnings remember something. */
     private static final class Entry {

@@ -13,10 +13,6 @@ final class PlanNotes {
     private volatile boolean wasShort;
     private volatile @Nullable String shown;
 
-    /**
-     * Whether the last execution was short. Only then may the next one begin on an event loop,
-     * which it occupies until its first checkpoint.
-     */
     boolean wasShort() {
         return wasShort;
     }

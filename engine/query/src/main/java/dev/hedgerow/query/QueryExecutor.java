@@ -21,7 +21,6 @@ import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.kernel.InlineThread;
 import dev.hedgerow.kernel.Reason;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.query.GraphTransaction.Behavior;
@@ -269,9 +268,7 @@ final class QueryExecutor {
             throw version.masked(e);
         }
         PreparedQuery query = prepared.query();
-        if (!prepared.notes().wasShort() || query.isUpdate() || query.callsProcedures()) {
-            InlineThread.offload();
-        }
+        prepared.offloadUnlessShort();
         query.requireDatabase(call.request().dbms());
         if (call.request().isStored() && !version.schema().isOpen()) {
             reject(query, version, call.request(), Notification.Kind.IMPOSSIBLE, "stored query");
@@ -526,9 +523,12 @@ final class QueryExecutor {
                 : "a statement runs on the version that it may see";
         boolean showsPlan =
                 call.has(Behavior.PLAN_AS_ROWS) && (query.isExplained() || query.isProfiled());
+        Optional<PlanCache.Prepared> prepared = call.log().plan();
+        // A later request of a session can have taken the thread back to its event loop.
+        prepared.ifPresent(PlanCache.Prepared::offloadUnlessShort);
         Runnable release = versions.hold(call.graph().id(), version, call.control().job().holder());
+        long begun = clock.nanos();
         try {
-            long begun = clock.nanos();
             call.log().reads(version.commit());
             QueryLimits limits =
                     limits(call)
@@ -547,13 +547,14 @@ final class QueryExecutor {
                                             new QueryHistory(
                                                     call, version, releases, scheduler, marks),
                                             showsPlan ? _ -> true : rows));
-            call.log().used(summary.peakBytes(), clock.nanos() - begun);
+            call.log().used(summary.peakBytes());
             if (showsPlan) {
                 summary.plan().forEach(rows::accept);
             }
             return summary;
         } finally {
             release.run();
+            prepared.ifPresent(each -> each.notes().ran(clock.nanos() - begun));
         }
     }
 

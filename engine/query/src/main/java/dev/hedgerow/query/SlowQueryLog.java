@@ -147,16 +147,16 @@ public final class SlowQueryLog {
             plan = prepared;
         }
 
+        Optional<PlanCache.Prepared> plan() {
+            return Optional.ofNullable(plan);
+        }
+
         void reads(CommitTimestamp snapshot) {
             commit = snapshot;
         }
 
-        /** Records the memory and the time of an execution of its plan. */
-        void used(long peak, long nanos) {
+        void used(long peak) {
             bytes = Math.max(bytes, peak);
-            if (plan != null) {
-                plan.notes().ran(nanos);
-            }
         }
 
         /** Records the number of result rows. Without this call, the query counts as failed. */

@@ -40,6 +40,13 @@ final class JettyHandler extends Handler.Abstract.NonBlocking {
     private static final Duration SLOW = Duration.ofSeconds(1);
     private static final int INLINE_BYTES_MAX = 8 << 10;
 
+    /**
+     * Jetty stays with a connection for as long as that has a further request, and each is answered
+     * at once. So one in this many is not, and the other connections of the selector get their
+     * turn.
+     */
+    private static final int INLINE_RUN_MAX = 32;
+
     private final HttpServer.Settings settings;
     private final Routes routes;
     private final Environment environment;
@@ -106,6 +113,8 @@ final class JettyHandler extends Handler.Abstract.NonBlocking {
     private static boolean startsInline(Request request, Routes.Match match) {
         return match instanceof Routes.Match.Found found
                 && found.route().inline()
+                && request.getConnectionMetaData().getConnection().getMessagesIn() % INLINE_RUN_MAX
+                        != 0
                 && request.getLength() >= 0
                 && request.getLength() <= INLINE_BYTES_MAX;
     }

@@ -26,6 +26,7 @@ public final class OpenGraph implements GraphData {
     private static final int COUNTED_MIN = 16;
 
     private final OpenTables tables;
+    private final OpenVocabulary vocabulary;
     private final Set<String> nodeIndexes;
     private final Set<String> relationshipIndexes;
 
@@ -34,6 +35,7 @@ public final class OpenGraph implements GraphData {
     public OpenGraph(OpenTables tables, SearchIndexes.OfGraph indexes) {
         this.indexes = indexes;
         this.tables = tables;
+        this.vocabulary = new OpenVocabulary(tables);
         nodeIndexes = tables.schema().indexed(true);
         relationshipIndexes = tables.schema().indexed(false);
     }
@@ -54,7 +56,7 @@ public final class OpenGraph implements GraphData {
 
     @Override
     public GraphVocabulary vocabulary() {
-        return new OpenVocabulary(tables);
+        return vocabulary;
     }
 
     /** It changes when a label set or a type grows or shrinks past a power of four. */

@@ -3,6 +3,7 @@ package dev.hedgerow.columns.open;
 import dev.hedgerow.columns.SchemaRules;
 import dev.hedgerow.cypher.GraphVocabulary;
 import dev.hedgerow.cypher.SchemaRule;
+import dev.hedgerow.kernel.InlineThread;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -62,12 +63,16 @@ record OpenVocabulary(OpenTables tables) implements GraphVocabulary {
         table.properties()
                 .columns()
                 .forEach((name, column) -> {
+                    InlineThread.checkpoint();
                     if (entities.withValues(column).findAny().isPresent()) {
                         names.add(name);
                     }
                 });
         entities.withValues(table.properties().rest())
-                .forEach(row -> names.addAll(table.properties().of(row).keySet()));
+                .forEach(row -> {
+                    InlineThread.checkpoint();
+                    names.addAll(table.properties().of(row).keySet());
+                });
         return names;
     }
 

@@ -4,7 +4,9 @@ import dev.hedgerow.cypher.GraphVocabulary;
 import dev.hedgerow.cypher.Notification;
 import dev.hedgerow.cypher.SchemaRule;
 import dev.hedgerow.cypher.ast.Position;
+import dev.hedgerow.kernel.InlineThread;
 import dev.hedgerow.kernel.SpellingSuggester;
+import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -33,6 +35,11 @@ public final class Warnings {
 
     /** Names that a graph has had once are not misspelt, so later runs skip the comparison. */
     private volatile boolean wereKnown;
+
+    /** The last comparison that has found unknown names. It keeps no version in memory. */
+    private volatile @Nullable Comparison last;
+
+    private record Comparison(WeakReference<GraphVocabulary> with, List<Notification> warnings) {}
 
     /**
      * @param owner the type of the entity that has the name; ANY for a label or type
@@ -80,6 +87,15 @@ public final class Warnings {
         if (wereKnown || uses.isEmpty()) {
             return List.of();
         }
+        Comparison known = last;
+        if (known == null || !known.with().refersTo(vocabulary)) {
+            known = new Comparison(new WeakReference<>(vocabulary), comparedWith(vocabulary));
+            last = known;
+        }
+        return known.warnings();
+    }
+
+    private List<Notification> comparedWith(GraphVocabulary vocabulary) {
         var known = new HashMap<List<Object>, Set<String>>();
         var warnings = new ArrayList<Notification>();
         for (Use use : uses) {
@@ -92,7 +108,7 @@ public final class Warnings {
             }
         }
         wereKnown = warnings.isEmpty();
-        return warnings;
+        return List.copyOf(warnings);
     }
 
     /** Applications create their constraints and indexes before the first node has these names. */
@@ -135,6 +151,8 @@ public final class Warnings {
     }
 
     private static Notification warning(Use use, Set<String> known) {
+        // The search for the nearest name has no checkpoints.
+        InlineThread.offload();
         Optional<String> nearest =
                 known.size() > CANDIDATES_MAX
                         ? Optional.empty()

@@ -2,12 +2,14 @@ package dev.hedgerow.server.runtime;
 
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.InlineThread;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
 import java.util.logging.ConsoleHandler;
 import java.util.logging.FileHandler;
+import java.util.logging.Filter;
 import java.util.logging.Formatter;
 import java.util.logging.Handler;
 import java.util.logging.Level;
@@ -33,13 +35,20 @@ public final class Logs {
         Level least = level(requested.level());
         var console = new ConsoleHandler();
         console.setLevel(Level.WARNING);
-        add(root, console, requested);
+        add(
+                root,
+                console,
+                entry ->
+                        entry.getLevel().equals(Level.SEVERE)
+                                || !String.valueOf(entry.getLoggerName())
+                                        .startsWith(CONSENSUS.getName()),
+                requested);
         try {
             var files =
                     new FileHandler(
                             folder.resolve("server-%g.log").toString(), FILE_BYTES, FILES, true);
             files.setLevel(least);
-            add(root, files, requested);
+            add(root, files, _ -> true, requested);
         } catch (IOException e) {
             throw HedgerowException.causedBy(
                     e,
@@ -51,9 +60,6 @@ public final class Logs {
         root.setLevel(Level.INFO);
         // it reports each failed request to a server that is stopped
         CONSENSUS.setLevel(least.equals(Level.FINE) ? Level.INFO : Level.WARNING);
-        console.setFilter(entry ->
-                entry.getLevel().equals(Level.SEVERE)
-                        || !String.valueOf(entry.getLoggerName()).startsWith(CONSENSUS.getName()));
         Logger.getLogger("dev.hedgerow").setLevel(least);
     }
 
@@ -67,8 +73,13 @@ public final class Logs {
     }
 
     private static void add(
-            Logger root, Handler handler, ServerConfiguration.LogOptions requested) {
+            Logger root, Handler handler, Filter filter, ServerConfiguration.LogOptions requested) {
         handler.setFormatter(requested.json() ? new JsonLine() : new OneLine());
+        handler.setFilter(entry -> {
+            // The handler writes to a file or a pipe, which can stall.
+            InlineThread.offload();
+            return filter.isLoggable(entry);
+        });
         root.addHandler(handler);
     }
 

@@ -1,6 +1,7 @@
 package dev.hedgerow.server.live.core;
 
 import static dev.hedgerow.server.live.GraphTour.ok;
+import static dev.hedgerow.server.live.LiveFleet.query;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.bolt.BoltLimits;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -105,5 +107,47 @@ final class InlineStatementsTest {
                 assertThat(spans.inline("query")).as(cypher).isEqualTo(before);
             });
         }
+    }
+
+    /** Finding the names of an open graph can scan it. */
+    @Test
+    void warningsAboutUnknownNamesAreMadeOutsideTheLoopForEachVersion() {
+        ok(server.post("/v1/graphs", Map.of("name", "open")));
+        String read = "MATCH (n) RETURN n.missing";
+        for (int i = 0; i < 30; i++) {
+            ok(query(server, "open", "CREATE ({id: 1})"));
+            int before = spans.inline("query");
+            assertThat(query(server, "open", read).body()).contains("has the property 'missing'");
+            assertThat(spans.inline("query")).isEqualTo(before);
+            assertThat(query(server, "open", read).body()).contains("has the property 'missing'");
+        }
+        ok(query(server, "open", "CREATE ({missing: 1})"));
+
+        assertThat(query(server, "open", read).body()).doesNotContain("has the property");
+    }
+
+    @Test
+    void pullThatComesLaterDoesNotTakeAProcedureBackToTheLoop() {
+        int before = spans.inline("query");
+        for (int i = 0; i < 100; i++) {
+            bolt.send(BoltSocket.RUN, "CALL db.labels()", Map.of(), Map.of("db", "towns"));
+            assertThat(bolt.answer()).isEqualTo("SUCCESS");
+            bolt.send(BoltSocket.PULL, Map.of("n", -1L));
+            assertThat(bolt.answers(2)).isEqualTo("RECORD SUCCESS");
+        }
+
+        assertThat(spans.inline("query")).isEqualTo(before);
+    }
+
+    /** Jetty serves a connection for as long as it has a further request. */
+    @Test
+    void busyConnectionGivesJettysThreadBack() {
+        client("rest").accept(POINT, Map.of("text", ""));
+        int before = spans.inline("plan");
+        for (int i = 0; i < 64; i++) {
+            client("rest").accept(POINT, Map.of("text", ""));
+        }
+
+        assertThat(spans.inline("plan") - before).isBetween(1, 63);
     }
 }
