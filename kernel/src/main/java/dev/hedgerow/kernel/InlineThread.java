@@ -23,7 +23,7 @@ public final class InlineThread {
     /**
      * For how long the other connections of a loop wait for one, besides the step that it is in.
      */
-    private static final long BUDGET_NANOS = Duration.ofMillis(1).dividedBy(5).toNanos();
+    private static final long BUDGET_NANOS = Duration.ofMillis(1).dividedBy(2).toNanos();
 
     private static final ScopedValue<InlineThread> CURRENT = ScopedValue.newInstance();
 

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /** What the executions of one cached plan leave for the next ones. Thread-safe. */
 final class PlanNotes {
     /** Well above the budget of an {@link InlineThread}, so that a short pause changes nothing. */
-    private static final long SHORT_NANOS = Duration.ofMillis(1).toNanos();
+    private static final long SHORT_NANOS = Duration.ofMillis(2).toNanos();
 
     private volatile boolean wasShort;
     private volatile @Nullable String shown;

@@ -29,8 +29,8 @@ public final class HttpCall {
     HttpCall(
             Head head, Map<String, String> parameters, Map<String, String> query, Content content) {
         this.head = head;
-        this.parameters = new LinkedHashMap<>(parameters);
-        this.query = new LinkedHashMap<>(query);
+        this.parameters = parameters;
+        this.query = query;
         this.content = content;
     }
 

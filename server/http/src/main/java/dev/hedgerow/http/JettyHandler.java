@@ -39,13 +39,7 @@ final class JettyHandler extends Handler.Abstract.NonBlocking {
     private static final System.Logger LOG = System.getLogger("dev.hedgerow.requests");
     private static final Duration SLOW = Duration.ofSeconds(1);
     private static final int INLINE_BYTES_MAX = 8 << 10;
-
-    /**
-     * Jetty stays with a connection for as long as that has a further request, and each is answered
-     * at once. So one in this many is not, and the other connections of the selector get their
-     * turn.
-     */
-    private static final int INLINE_RUN_MAX = 32;
+    private static final ThreadLocal<Streak> STREAK = ThreadLocal.withInitial(Streak::new);
 
     private final HttpServer.Settings settings;
     private final Routes routes;
@@ -113,10 +107,9 @@ final class JettyHandler extends Handler.Abstract.NonBlocking {
     private static boolean startsInline(Request request, Routes.Match match) {
         return match instanceof Routes.Match.Found found
                 && found.route().inline()
-                && request.getConnectionMetaData().getConnection().getMessagesIn() % INLINE_RUN_MAX
-                        != 0
                 && request.getLength() >= 0
-                && request.getLength() <= INLINE_BYTES_MAX;
+                && request.getLength() <= INLINE_BYTES_MAX
+                && STREAK.get().allows(System.identityHashCode(connection(request)));
     }
 
     private static EndPoint connection(Request request) {
@@ -330,6 +323,26 @@ final class JettyHandler extends Handler.Abstract.NonBlocking {
 
     private static String line(Request request) {
         return request.getMethod() + " " + request.getHttpURI().getPath();
+    }
+
+    /**
+     * The requests in a row that a thread of Jetty has had from one connection. The thread stays
+     * with a connection for as long as that has a further request and each is answered at once, so
+     * its other connections would wait without end.
+     */
+    private static final class Streak {
+        private static final int MAX = 32;
+
+        /** Its hash, so that an idle thread keeps no connection. */
+        private int connection;
+
+        private int requests;
+
+        boolean allows(int next) {
+            requests = next == connection ? requests + 1 : 1;
+            connection = next;
+            return requests % MAX != 0;
+        }
     }
 
     /** The outcome of a request, for the log and metrics. */

@@ -51,17 +51,22 @@ public final class ReadCache<K, V> {
      */
     public V get(K key, Function<Store.Snapshot, V> derive) {
         try (var now = store.snapshot()) {
-            Derived<V> known = entries.getIfPresent(key);
-            if (known != null && known.holdsIn(now)) {
-                return known.value;
-            }
-            var recorder = new Recorder(now);
-            V value = derive.apply(recorder);
-            if (!recorder.hasScanned) {
-                entries.put(key, new Derived<>(value, List.copyOf(recorder.reads), now.stamp()));
-            }
-            return value;
+            return get(now, key, derive);
         }
+    }
+
+    /** The same in a snapshot of the caller. A transaction is none, because it has to read. */
+    public V get(Store.Snapshot now, K key, Function<Store.Snapshot, V> derive) {
+        Derived<V> known = entries.getIfPresent(key);
+        if (known != null && known.holdsIn(now)) {
+            return known.value;
+        }
+        var recorder = new Recorder(now);
+        V value = derive.apply(recorder);
+        if (!recorder.hasScanned) {
+            entries.put(key, new Derived<>(value, List.copyOf(recorder.reads), now.stamp()));
+        }
+        return value;
     }
 
     /** A key with what a snapshot had for it. */

@@ -417,8 +417,7 @@ public final class AccessTokens {
         var read = reading(now);
         Permissions.requireGrants(
                 principal,
-                read.apply(key(principal))
-                        .map(AccessToken::decodeForUse)
+                rows.token(now, key(principal))
                         .filter(each -> !hasExpired(each))
                         .map(token -> grants(read, token)));
     }
@@ -437,8 +436,7 @@ public final class AccessTokens {
         String name = Principal.person(principal.actor());
         Permissions.requireGrants(
                 principal,
-                read.apply(key(principal))
-                        .map(AccessToken::decodeForUse)
+                rows.token(now, key(principal))
                         .filter(token -> isSession || !hasExpired(token))
                         .map(token -> grants(read, token))
                         .or(() ->

@@ -215,13 +215,28 @@ final class TokenCache {
         return find(key).map(Decoded::token);
     }
 
+    /** {@link #token(Key)} at the timestamp of a reader, if this cell has the tokens. */
+    Optional<AccessToken> token(Reader reader, Key key) {
+        if (!link.isControl()) {
+            return token(key);
+        }
+        return (reader instanceof Store.Snapshot snapshot
+                        ? stored.get(snapshot, key, now -> decoded(now, key))
+                        : decoded(reader, key))
+                .map(Decoded::token);
+    }
+
+    private static Optional<Decoded> decoded(Reader reader, Key key) {
+        return reader.get(key).map(row -> new Decoded(row.tuple()));
+    }
+
     private Optional<Decoded> find(Key key) {
         link.removal()
                 .ifPresent(removed -> {
                     throw removed;
                 });
         if (link.isControl()) {
-            return stored.get(key, now -> now.get(key).map(row -> new Decoded(row.tuple())));
+            return stored.get(key, now -> decoded(now, key));
         }
 
         Decoded cached = trusted.passed(environment.clock()) ? null : rows.getIfPresent(key);

@@ -10,6 +10,9 @@ import dev.hedgerow.server.live.BoltSocket;
 import dev.hedgerow.server.live.LiveServer;
 import dev.hedgerow.server.live.SpanCounts;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.function.BiConsumer;
@@ -141,13 +144,23 @@ final class InlineStatementsTest {
 
     /** Jetty serves a connection for as long as it has a further request. */
     @Test
-    void busyConnectionGivesJettysThreadBack() {
-        client("rest").accept(POINT, Map.of("text", ""));
+    void pipelinedRequestsGiveJettysThreadBack() throws IOException {
+        String body = "{\"cypher\": \"RETURN 1\"}";
+        client("rest").accept("RETURN 1", Map.of());
+        String request =
+                "POST /v1/graphs/towns/query HTTP/1.1\r\nHost: localhost\r\nAuthorization: Bearer %s\r\n%sContent-Length: %d\r\n\r\n%s";
+        String all =
+                request.formatted(server.token(), "", body.length(), body).repeat(99)
+                        + request.formatted(
+                                server.token(), "Connection: close\r\n", body.length(), body);
         int before = spans.inline("plan");
-        for (int i = 0; i < 64; i++) {
-            client("rest").accept(POINT, Map.of("text", ""));
-        }
+        try (var socket = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
+            socket.getOutputStream().write(all.getBytes(StandardCharsets.UTF_8));
+            String responses =
+                    new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
-        assertThat(spans.inline("plan") - before).isBetween(1, 63);
+            assertThat(responses.split("HTTP/1.1 200", -1)).hasSize(101);
+        }
+        assertThat(spans.inline("plan") - before).isBetween(1, 99);
     }
 }
