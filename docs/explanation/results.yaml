@@ -29,25 +29,25 @@ benchmarks:
 
   served:
     date: "2027-01-08"
-    commit: "6c3fac4e6"
+    commit: "ae1690726"
     peer: FalkorDB 4.18, synced
     command: "./hedgerow bench served --falkordb=DIRECTORY"
     jit: excluded
     notes: >-
       Each ratio is a geometric mean from one run of the distribution, which has no AOT cache. The brackets have Hedgerow's calls per second, p50 and p99, each divided by FalkorDB's.
-      In a few rows, most of them of concurrent writers, the compiler was still at work after the warm-up.
-      Batches range from 0.48 for relationships to 5.5 for new nodes.
+      In a few rows, the compiler was still at work after the warm-up.
+      Batches range from 0.49 for relationships to 5.0 for new nodes.
     rows:
-      - {work: "short reads of one graph (1.21, 0.77, 0.93)", ratio: 0.83, summary: "Short reads"}
-      - {work: "the same over REST (0.95, 1.01, 1.19)", ratio: 1.14}
-      - {work: "short reads over 500 graphs (0.95, 1.01, 1.01)", ratio: 1.06}
-      - {work: "the same over REST (0.68, 1.48, 1.69)", ratio: 1.62}
-      - {work: "reads in managed transactions (0.95, 0.99, 1.41)", ratio: 0.96}
-      - {work: "an aggregation over all nodes (17, 0.07, 0.06)", ratio: 0.06}
-      - {work: "small writes (0.52, 1.86, 2.80)", ratio: 2.86, summary: "Small writes"}
-      - {work: "16 concurrent writers (0.47, 2.19, 3.14)", ratio: 4.43}
-      - {work: "reads with a tenth of writes (0.93, 0.87, 1.55)", ratio: 1.22}
-      - {work: "batches (0.95, 1.04, 1.19)", ratio: 1.24}
+      - {work: "short reads of one graph (1.83, 0.51, 0.66)", ratio: 0.52, summary: "Short reads"}
+      - {work: "the same over REST (1.35, 0.60, 1.18)", ratio: 0.73}
+      - {work: "short reads over 500 graphs (1.55, 0.60, 0.83)", ratio: 0.62}
+      - {work: "the same over REST (1.08, 0.79, 1.41)", ratio: 0.97}
+      - {work: "reads in managed transactions (1.49, 0.64, 0.90)", ratio: 0.64}
+      - {work: "an aggregation over all nodes (23, 0.04, 0.07)", ratio: 0.04}
+      - {work: "small writes (0.50, 1.96, 2.01)", ratio: 2.96, summary: "Small writes"}
+      - {work: "16 concurrent writers (0.82, 1.09, 1.66)", ratio: 2.53}
+      - {work: "reads with a tenth of writes (1.19, 0.61, 1.49)", ratio: 0.96}
+      - {work: "batches (0.84, 1.19, 1.51)", ratio: 1.28}
 
   ladybug:
     date: "2027-01-05"
