@@ -34,8 +34,8 @@ benchmarks:
     command: "./hedgerow bench served --falkordb=DIRECTORY"
     jit: excluded
     notes: >-
-      Each ratio is a geometric mean from one run of the distribution, which has no AOT cache. The brackets have Hedgerow's calls per second, p50 and p99, each divided by FalkorDB's.
-      In a few rows, the compiler was still at work after the warm-up.
+      Each ratio is the server's CPU time for a call, as the geometric mean over the row's workloads, from one run of the distribution, which has no AOT cache. The brackets have Hedgerow's calls per second (more is better), p50 and p99, each divided by FalkorDB's.
+      The code of a few workloads was not fully compiled after the warm-up.
       Batches range from 0.49 for relationships to 5.0 for new nodes.
     rows:
       - {work: "short reads of one graph (1.83, 0.51, 0.66)", ratio: 0.52, summary: "Short reads"}
