@@ -74,10 +74,11 @@ public final class ReadCache<K, V> {
         /** An erasure rewrites a value under its old timestamp, so the bytes count too. */
         boolean holdsIn(Reader now) {
             Optional<Reader.Entry> current = now.get(key);
-            return row.isEmpty() || current.isEmpty()
-                    ? row.isEmpty() == current.isEmpty()
-                    : row.get().stamp().equals(current.get().stamp())
-                            && Arrays.equals(row.get().value(), current.get().value());
+            if (row.isEmpty() || current.isEmpty()) {
+                return row.isEmpty() == current.isEmpty();
+            }
+            return row.get().stamp().equals(current.get().stamp())
+                    && Arrays.equals(row.get().value(), current.get().value());
         }
 
         long bytes() {

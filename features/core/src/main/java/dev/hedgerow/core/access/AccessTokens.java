@@ -202,7 +202,7 @@ public final class AccessTokens {
                                             : unauthenticated(
                                                     "Unknown access token. Sign in again or ask for a token."
                                                             + " Administrators can send the content of the file 'token' in the server's data directory."
-                                                            + " If that token is revoked or lost, delete the file and restart the server, which writes a new one"));
+                                                            + " If the token of that file is revoked or lost, delete the file and restart the server, which writes a new one"));
             if (hasExpired(token)) {
                 throw expired(
                         "The access token %s expired at %s; ask for another one"

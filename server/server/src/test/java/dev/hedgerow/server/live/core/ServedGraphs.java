@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -128,8 +129,12 @@ final class ServedGraphs implements AutoCloseable {
         return "ok";
     }
 
+    private Credential credential(String caller) {
+        return Objects.requireNonNull(callers.get(caller));
+    }
+
     String revoke(int member, String caller) {
-        return admin(member, "DELETE", "/v1/tokens/" + callers.get(caller).id(), null);
+        return admin(member, "DELETE", "/v1/tokens/" + credential(caller).id(), null);
     }
 
     String delete(int member, String graph) {
@@ -165,7 +170,7 @@ final class ServedGraphs implements AutoCloseable {
 
     String read(int member, Port port, String caller, String graph, String branch) {
         LiveServer server = members.get(member % members.size());
-        String secret = callers.get(caller).secret();
+        String secret = credential(caller).secret();
         return switch (port) {
             case BOLT, BOLT_TRANSACTION ->
                     overBolt(
@@ -240,7 +245,7 @@ final class ServedGraphs implements AutoCloseable {
      */
     List<String> atQuota(String graph) {
         var _ = issue("busy", Map.of("right", "read"));
-        var key = new Connection(0, callers.get("busy").secret());
+        var key = new Connection(0, credential("busy").secret());
         var open = new ArrayList<BoltSocket>();
         var seen = new ArrayList<String>();
         for (int i = 0; i < REQUESTS; i++) {

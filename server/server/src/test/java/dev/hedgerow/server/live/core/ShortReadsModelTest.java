@@ -29,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 @SystemTier
 final class ShortReadsModelTest {
     private static final List<String> NAMES = List.of("a", "b");
+    private static final List<Port> PORTS = List.of(Port.values());
     private static final Map<String, Object> READER = Map.of("right", "read");
     private static final Map<String, Object> BRIEF = Map.of("right", "read", "validSeconds", 300);
     private static final String TYPED = "node Person { id: I64 @key\n email: String? }";
@@ -38,8 +39,13 @@ final class ShortReadsModelTest {
     private final Random random = new Random(seed);
     private final List<String> history = new ArrayList<>();
     private final Set<String> outcomes = new TreeSet<>();
+
+    @SuppressWarnings("NullAway.Init") // compare starts them
     private ServedGraphs fast;
+
+    @SuppressWarnings("NullAway.Init")
     private ServedGraphs plain;
+
     private int size;
 
     @Test
@@ -273,7 +279,7 @@ final class ShortReadsModelTest {
         Collections.shuffle(reads, random);
         for (List<String> read : reads) {
             int member = random.nextInt(size);
-            Port port = Port.values()[random.nextInt(Port.values().length)];
+            Port port = PORTS.get(random.nextInt(PORTS.size()));
             outcomes.add(
                     both(
                             "%s over %s at %d".formatted(read, port, member),
