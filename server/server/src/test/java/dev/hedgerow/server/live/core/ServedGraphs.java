@@ -173,10 +173,7 @@ final class ServedGraphs implements AutoCloseable {
         String secret = credential(caller).secret();
         return switch (port) {
             case BOLT, BOLT_TRANSACTION ->
-                    overBolt(
-                            new Connection(member % members.size(), secret),
-                            port,
-                            graph + "@" + branch);
+                    overBolt(new Connection(member, secret), port, graph + "@" + branch);
             case REST -> {
                 Answer answer = server.cypher(secret, graph, branch, READ);
                 yield answer.status() == 200 ? answer.json().get("rows").toString() : answer.code();
@@ -226,7 +223,7 @@ final class ServedGraphs implements AutoCloseable {
 
     private BoltSocket connect(Connection key) {
         try {
-            return BoltSocket.loggedOn(ports.get(key.member()), key.secret());
+            return BoltSocket.loggedOn(ports.get(key.member() % ports.size()), key.secret());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
