@@ -37,7 +37,7 @@
       <resource>
         <directory>../../docs</directory>
         <includes><include>**/*.md</include></includes>
-        <excludes><exclude>decisions/**</exclude><exclude>internals/**</exclude></excludes>
+        <excludes><exclude>internals/**</exclude></excludes>
         <targetPath>dev/hedgerow/cli</targetPath>
       </resource>
     </resources>

@@ -42,9 +42,7 @@ def copy_linked(pages):
             if not target.is_file() or not target.is_relative_to(ROOT):
                 sys.exit(f"hedgerow: {name} links to {link}, which is not a file in the repository: correct the link")
             waiting.append(target)
-        # A search should answer with the pages for users, not with design decisions.
-        front = "---\nsearch: {exclude: true}\n---\n" if "decisions" in name.parts else ""
-        (pages / name).write_text(front + unescape_bars(text), "utf-8")
+        (pages / name).write_text(unescape_bars(text), "utf-8")
 
 
 def unescape_bars(text):

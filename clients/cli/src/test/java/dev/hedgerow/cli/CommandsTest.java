@@ -626,7 +626,6 @@ class CommandsTest {
         try (Stream<Path> files = Files.walk(docs)) {
             pages =
                     files.filter(file -> file.toString().endsWith(".md"))
-                            .filter(page -> !page.startsWith(docs.resolve("decisions")))
                             .filter(page -> !page.startsWith(docs.resolve("internals")))
                             .map(page -> page.getFileName().toString().replace(".md", ""))
                             .filter(page -> !page.equals("README"))
