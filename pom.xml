@@ -102,7 +102,7 @@
     <dep.titanium>2.0.1</dep.titanium>
     <dep.netty>4.2.22.Final</dep.netty>
     <dep.opentelemetry>1.69.1</dep.opentelemetry>
-    <!-- RatisInternals and the other guards of decision 0037 are written for this release. -->
+    <!-- RatisInternals and the other guards of docs/internals/replication.md are written for this release. -->
     <dep.ratis>3.3.0</dep.ratis>
     <dep.ratis-thirdparty>1.1.0</dep.ratis-thirdparty>
     <dep.rocksdb>11.14.0</dep.rocksdb>

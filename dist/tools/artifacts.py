@@ -1,4 +1,4 @@
-"""Writes the archive, the wheels, the SBOM and their checksums (decision 0101).
+"""Writes the archive, the wheels, the SBOM and their checksums (docs/internals/clients.md).
 
 They are for this kind of machine, from the built distribution and the JDK of JAVA_HOME. Windows
 gets only wheels, and runs this script without `package`. Entries are sorted, and have fixed times
@@ -108,7 +108,7 @@ def java_runtime(staging: Path, linked: Path | None) -> Files:
 
 
 def with_utf8_code_page(executable: bytes) -> bytes:
-    """The JVM and RocksDB take arguments and paths in the ANSI code page (decision 0144).
+    """The JVM and RocksDB use the ANSI code page (docs/internals/clients.md).
 
     In the manifest, the setting takes the place of those for displays, so no offset changes.
     """

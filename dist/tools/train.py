@@ -1,4 +1,4 @@
-"""Writes the AOT cache of the installation HOME into HOME/cache (decision 0127): train.py HOME.
+"""Writes the AOT cache of HOME into HOME/cache (docs/internals/clients.md): train.py HOME.
 
 A server serves what programs usually do first, and the JVM records its classes and hot methods.
 """
@@ -61,7 +61,7 @@ def load(graph: hedgerow.Graph) -> None:
 
 
 def first_load(graph: hedgerow.Graph) -> None:
-    """An empty graph takes another path (decision 0181). The rows are too many for a transaction."""
+    """An empty graph has its own path (docs/internals/loads.md). The rows exceed a transaction."""
     items = [{"id": i * 7 % ROWS, "name": f"item {i}", "score": i / 8} for i in range(ROWS)]
     likes = [{"from": i * 13 % ROWS, "to": i // 4} for i in range(4 * ROWS)]
     graph.load({"Item": items}, {"Likes": likes})

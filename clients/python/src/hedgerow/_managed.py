@@ -1,4 +1,4 @@
-"""Starts the server of a directory, or joins the one that runs, and holds it (decision 0100)."""
+"""Starts or joins the server of a directory, and holds it (docs/internals/clients.md)."""
 
 from __future__ import annotations
 

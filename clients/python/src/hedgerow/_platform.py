@@ -1,4 +1,4 @@
-"""What differs between POSIX and Windows in locks and processes (decision 0144)."""
+"""What differs between POSIX and Windows in locks and processes (docs/internals/clients.md)."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The user's private registry of running servers (decision 0151).
+"""The user's private registry of running servers (docs/internals/access.md).
 
 Addresses come only from there, because any other directory can be a cloned repository.
 """

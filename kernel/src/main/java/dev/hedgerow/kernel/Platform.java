@@ -32,7 +32,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * What differs between POSIX and Windows in files and processes (decision 0144).
+ * What differs between POSIX and Windows in files and processes (docs/internals/clients.md).
  *
  * <p>Three differences need no code here, but bind all callers. Locks are mandatory on Windows, so
  * the file of a {@link FolderLock} has no content. An open file can be deleted only if {@code

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 
 /**
  * Starts the server of a directory, or joins the one that runs, and holds it until {@link #close}
- * (decision 0100). After a crash, the next request starts it again. Thread-safe.
+ * (docs/internals/clients.md). After a crash, the next request starts it again. Thread-safe.
  */
 public final class ManagedServer implements AutoCloseable {
     private static final Duration START_MAX = Duration.ofMinutes(4);

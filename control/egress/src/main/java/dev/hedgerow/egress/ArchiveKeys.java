@@ -17,9 +17,9 @@ import javax.crypto.Mac;
 import javax.crypto.SecretKey;
 
 /**
- * The keys that encrypt the archive location (decision 0109). The first one writes, and all read.
- * An encrypted object is {@code "HRE1"}, the id of its key, and the output of {@link Secrets} with
- * the object's path as associated data. Thread-safe.
+ * The keys that encrypt the archive location (docs/internals/backups.md). The first one writes, and
+ * all read. An encrypted object is {@code "HRE1"}, the id of its key, and the output of {@link
+ * Secrets} with the object's path as associated data. Thread-safe.
  */
 public final class ArchiveKeys {
     /** Objects are not encrypted. */

@@ -1,6 +1,6 @@
 /**
- * Moves a graph and its subgraphs from one cell to another while they serve requests. Decision 0093
- * has the reasons.
+ * Moves a graph and its subgraphs from one cell to another while they serve requests.
+ * docs/internals/cells.md has the reasons.
  *
  * <h2>Model</h2>
  *

@@ -8,7 +8,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Preserves the unknown fields of records that are stored as JSON (decision 0169). */
+/** Preserves the unknown fields of records that are stored as JSON (docs/internals/store.md). */
 public final class StoredJson {
     private StoredJson() {}
 

@@ -1,6 +1,8 @@
 package dev.hedgerow.cypher;
 
-/** The temporary files of one query, for rows that exceed its memory (decision 0102). */
+/**
+ * The temporary files of one query, for rows that exceed its memory (docs/internals/queries.md).
+ */
 public interface SpillSpace {
     /** For a query that fails instead. */
     SpillSpace NONE =

@@ -3,7 +3,7 @@
  * audit log.
  *
  * <p>All of it runs in the control cell and only writes rows: a credential becomes a session of
- * {@code AccessTokens}, and {@code Authorizer} decides (decision 0107).
+ * {@code AccessTokens}, and {@code Authorizer} decides (docs/internals/access.md).
  */
 @NullMarked
 package dev.hedgerow.access;

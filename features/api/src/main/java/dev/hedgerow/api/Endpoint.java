@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 /**
  * One method and path of the REST API, with the types of its request and its response. The server,
  * the clients and the OpenAPI document all follow from these constants, which {@link Endpoints}
- * lists (decision 0099). Immutable, and compared by identity.
+ * lists (docs/internals/server.md). Immutable, and compared by identity.
  *
  * @param <Q> the record with the parameters and the body; see {@link RequestFormat}
  * @param <R> the body of a successful response, or one element if that is a stream

@@ -1,6 +1,6 @@
 /**
- * Exports, and hibernation and backups in the archive location of the server (decisions 0094 and
- * 0109). Objects never change.
+ * Exports, and hibernation and backups in the archive location of the server
+ * (docs/internals/backups.md). Objects never change.
  *
  * <pre>
  * keys/KEY-WRITER                                     empty: this key has written

@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The merge by which a standing branch follows {@code main} (decision 0121). */
+/** The merge by which a standing branch follows {@code main} (docs/internals/reviews.md). */
 record MainMerge(MemoryBranch memory) {
     /** See {@link MemoryBranch#follow}. */
     Optional<QueryRequest.Merged> run() {

@@ -15,7 +15,8 @@ import java.util.Set;
  *
  * <p>Words (BM25) and meaning are min-max normalized (Bruch, Gai and Ingber, "An Analysis of Fusion
  * Functions for Hybrid Retrieval", TOIS 2023). Unlike a fusion of ranks, that lets a clear match by
- * words stay ahead of vague ones by both. Decision 0120 has the measurements of the weights.
+ * words stay ahead of vague ones by both. docs/internals/reviews.md says how the weights were
+ * chosen.
  */
 final class Ranker {
     /** The length of each list of candidates: a fact can be good in the sum without leading any. */

@@ -1,7 +1,8 @@
 /**
- * An open graph as the memory of agents (decision 0120): {@code (:Fact {text, scope?, when?,
- * pinned?, earlier?})-[:ABOUT]->(:Entity {name})}, and links between entities. A scope has its own
- * {@code (:ScopedEntity {name, scope})} nodes, and {@code Visibility} selects what it reads.
+ * An open graph as the memory of agents (docs/internals/reviews.md): {@code (:Fact {text, scope?,
+ * when?, pinned?, earlier?})-[:ABOUT]->(:Entity {name})}, and links between entities. A scope has
+ * its own {@code (:ScopedEntity {name, scope})} nodes, and {@code Visibility} selects what it
+ * reads.
  *
  * <p>A fact has a random id, so agents that add facts never conflict. A replacement updates it, so
  * two replacements do. An entity is unique by its name, from which its id is derived, so merges

@@ -16,8 +16,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Keeps a merge from bringing the pending work of another owner (decision 0132). An owner is an
- * actor, so a user and each of her agents are different owners.
+ * Keeps a merge from bringing the pending work of another owner (docs/internals/access.md). An
+ * owner is an actor, so a user and each of her agents are different owners.
  *
  * <p>A target counts every commit that a merge brings as merged, also one that the source has
  * undone since. No difference shows such a commit, and the later merge of its own branch changes

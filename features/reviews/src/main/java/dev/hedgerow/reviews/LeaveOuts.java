@@ -52,7 +52,7 @@ import java.util.stream.StreamSupport;
  *
  * <p>The review of a standing branch does not cover that commit, so it also keeps the keys of new
  * rows, and its merge skips them. If a row returns instead, the review moves to that commit
- * (decision 0121).
+ * (docs/internals/reviews.md).
  */
 final class LeaveOuts {
     private static final int IDS_MAX = 1_000;

@@ -14,7 +14,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Who may merge a review, and the proof that they have seen what is merged (decision 0111). */
+/**
+ * Who may merge a review, and the proof that they have seen what is merged
+ * (docs/internals/reviews.md).
+ */
 final class MergeRules {
     private MergeRules() {}
 

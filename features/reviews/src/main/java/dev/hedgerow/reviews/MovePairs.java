@@ -16,7 +16,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Infers which relationships of a review were moved, as Git infers renames (decision 0158).
+ * Infers which relationships of a review were moved, as Git infers renames
+ * (docs/internals/reviews.md).
  *
  * <p>The ends of a relationship are immutable, so a move is stored as a deletion and an insertion.
  * The two are paired if they are the only deletion and the only insertion of their type at a common

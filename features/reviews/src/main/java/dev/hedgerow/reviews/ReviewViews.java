@@ -194,7 +194,7 @@ final class ReviewViews {
                         .map(StoredReview.Decision::view));
     }
 
-    /** What a reviewer has read, as one word (decision 0111). */
+    /** What a reviewer has read, as one word (docs/internals/reviews.md). */
     static String version(String digest, CommitTimestamp from, CommitTimestamp into) {
         return "%s.%s.%s".formatted(digest, from, into);
     }

@@ -31,8 +31,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The reviews of standing branches, on which agents keep their memories. Decision 0121 has the
- * reasons.
+ * The reviews of standing branches, on which agents keep their memories. docs/internals/reviews.md
+ * has the reasons.
  *
  * <h2>Model</h2>
  *

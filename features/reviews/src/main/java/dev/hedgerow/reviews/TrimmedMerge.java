@@ -30,8 +30,8 @@ import java.util.stream.Stream;
 
 /**
  * Computes the merge of a review without some rows, and compares it with what the reviewer has read
- * (decision 0171). The new effect must be a subset of the old one, without these rows and without a
- * new conflict or violation. Other rows that it lacks are the dependents.
+ * (docs/internals/merges.md). The new effect must be a subset of the old one, without these rows
+ * and without a new conflict or violation. Other rows that it lacks are the dependents.
  */
 final class TrimmedMerge {
     private final Store store;

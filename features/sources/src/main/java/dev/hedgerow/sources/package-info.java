@@ -1,5 +1,5 @@
 /**
- * Keeps types of a graph equal to the tables of another database (decision 0089).
+ * Keeps types of a graph equal to the tables of another database (docs/internals/sources.md).
  *
  * <p>{@code Rebuild} loads a snapshot on a branch, checks it and merges it. For a followed source,
  * the {@code Follower} of its <em>feed</em>, which all graphs of one database share, then commits

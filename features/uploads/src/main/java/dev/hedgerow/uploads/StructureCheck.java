@@ -34,9 +34,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Compares the files of a release with the mapping of their dataset (decision 0142), as a pure
- * function: {@link #of} returns the next mapping, or questions about what is missing. It sees the
- * files and the graph only through its {@link Evidence}.
+ * Compares the files of a release with the mapping of their dataset (docs/internals/loads.md), as a
+ * pure function: {@link #of} returns the next mapping, or questions about what is missing. It sees
+ * the files and the graph only through its {@link Evidence}.
  *
  * <p>The questions come in rounds, because those about columns depend on the table of each file.
  */

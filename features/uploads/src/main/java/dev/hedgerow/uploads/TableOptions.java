@@ -43,7 +43,7 @@ record TableOptions(
         @JsonInclude(NON_EMPTY) Map<String, String> dateFormats,
         @JsonInclude(NON_EMPTY) Optional<String> timeZone) {
     TableOptions {
-        // As in all metadata, a missing field has its default (decision 0169).
+        // As in all metadata, a missing field has its default (docs/internals/store.md).
         answers = new ArrayList<>(Objects.requireNonNullElse(answers, List.of()));
         dateFormats = new TreeMap<>(Objects.requireNonNullElse(dateFormats, Map.of()));
     }

@@ -126,7 +126,7 @@ public record Manifest(
     }
 
     /**
-     * What makes an export a publication (decision 0165).
+     * What makes an export a publication (docs/internals/sources.md).
      *
      * @param id changes when the publication is replaced, after which its history can be another
      *     one

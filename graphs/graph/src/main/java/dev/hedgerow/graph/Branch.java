@@ -19,7 +19,7 @@ import java.util.Optional;
  *     not chosen its parent, so no right may follow from that.
  * @param fork the timestamp up to which it inherits the commits of its parent
  * @param created the commit that created it, whose time is the time of creation
- * @param actor who created it, and owns it (decision 0132)
+ * @param actor who created it, and owns it (docs/internals/access.md)
  * @param schemaVersion the version of the schema that its rows follow
  * @param rules who may change it; the callers of this module enforce them
  */
@@ -35,7 +35,10 @@ public record Branch(
     /** The default branch, which every graph has. */
     public static final String MAIN = "main";
 
-    /** Whose quotas it uses: the user of its actor, or a token without one (decision 0132). */
+    /**
+     * Whose quotas it uses: the user of its actor, or a token without one
+     * (docs/internals/access.md).
+     */
     public String payer() {
         return Actors.person(actor);
     }

@@ -118,7 +118,8 @@ public record Commit(
     }
 
     /**
-     * What blame needs to know about a commit that writes other people's values (decision 0157).
+     * What blame needs to know about a commit that writes other people's values
+     * (docs/internals/graphs.md).
      *
      * @param review the id of the review that the commit merges
      * @param restored the commit from which a partial revert copies its rows

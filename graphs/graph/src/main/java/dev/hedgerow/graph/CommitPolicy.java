@@ -9,9 +9,9 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * The conditions and privileges of a commit (decision 0172). Every method that can commit takes
- * one, like the commit validator of Nessie's version store. The code that knows the caller creates
- * it; code below that only {@linkplain #and adds} conditions.
+ * The conditions and privileges of a commit (docs/internals/writes.md). Every method that can
+ * commit takes one, like the commit validator of Nessie's version store. The code that knows the
+ * caller creates it; code below that only {@linkplain #and adds} conditions.
  *
  * @param condition joins the transaction of each commit after its changes, once for each attempt,
  *     and throws to prevent the commit. A write that changes nothing does not run it.

@@ -9,7 +9,8 @@ import java.util.function.Consumer;
 
 /**
  * Finds the entities of an open graph at one commit by label, type or property value, for which the
- * store has no index. The columns of queries implement it (decision 0141). Not thread-safe.
+ * store has no index. The columns of queries implement it (docs/internals/loads.md). Not
+ * thread-safe.
  */
 public interface EntityIndex extends AutoCloseable {
     /** Provides indexes. */

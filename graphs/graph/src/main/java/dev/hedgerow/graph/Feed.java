@@ -13,7 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A page of the change feed of a branch (decision 0150).
+ * A page of the change feed of a branch (docs/internals/graphs.md).
  *
  * @param epoch the {@linkplain Commit.Lineage#epoch erasure epoch} before the page was read. If it
  *     differs from that of an earlier page, an erasure has changed commits that the reader has.

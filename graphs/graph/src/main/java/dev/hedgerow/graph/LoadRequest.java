@@ -112,7 +112,7 @@ public record LoadRequest(
      *
      * @param ofNodes see {@link WriteRequest#mapsIds}
      * @param ofClone those of relationships, and derived ones that are not what {@code MERGE} would
-     *     derive (decision 0174)
+     *     derive (docs/internals/sources.md)
      */
     public record IdMap(boolean ofNodes, boolean ofClone) {
         public static final IdMap NONE = new IdMap(false, false);

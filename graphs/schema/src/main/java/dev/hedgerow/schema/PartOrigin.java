@@ -9,7 +9,7 @@ import java.util.Map;
 /**
  * What identifies a type or property at the moment when a branch adds it: its name, and whatever
  * decides the meaning of stored rows. Later changes, such as a rename, do not affect it. Parts of
- * two branches are the same part only if their origins are equal (decision 0146).
+ * two branches are the same part only if their origins are equal (docs/internals/merges.md).
  */
 public record PartOrigin(Tuple identity) {
     /** The origin of a type. The ends of a relationship type must have their final numbers. */

@@ -17,8 +17,8 @@ import java.time.Duration;
 
 /**
  * Reads the data of one stopped member after its cluster has lost the majority, like etcd's {@code
- * --force-new-cluster}. The result is a backup, and the member's files do not change (decision
- * 0046).
+ * --force-new-cluster}. The result is a backup, and the member's files do not change
+ * (docs/internals/replication.md).
  */
 public final class ClusterRecovery {
 

@@ -6,7 +6,8 @@
  * <p>Ratis provides elections, replication, log files and configuration changes. This package
  * adapts it to {@link dev.hedgerow.consensus.ReplicatedLog}, and handles what Raft assumes cannot
  * happen: a disk that hangs, fills up or loses acknowledged entries. Reads bypass Ratis and rely on
- * the leader lease in {@code consensus}. Decision 0037 lists the workarounds for defects in Ratis.
+ * the leader lease in {@code consensus}. docs/internals/replication.md lists the workarounds for
+ * defects in Ratis.
  *
  * <h2>Model</h2>
  *
@@ -66,13 +67,13 @@
  *       because the skipped entries can include membership changes.
  *   <li><b>An entry cannot be written or applied.</b> {@link LogListener#failed} tells the process
  *       to exit. If a full disk has destroyed the vote, the next start skips 2^32 terms, so that
- *       the member cannot vote twice in one term (decision 0028).
+ *       the member cannot vote twice in one term (docs/internals/replication.md).
  *   <li><b>The disk hangs</b> for 4 s. The member neither sends nor answers Raft requests until the
- *       disk responds, so the others can elect a new leader (decision 0028).
+ *       disk responds, so the others can elect a new leader (docs/internals/replication.md).
  *   <li><b>A member has lost committed entries</b>, or a leader would overwrite one. The member
- *       stops with {@code corrupt} (decision 0028).
+ *       stops with {@code corrupt} (docs/internals/replication.md).
  *   <li><b>The majority is lost permanently.</b> {@link StoppedGroups} replays a stopped survivor's
- *       logs, including entries that it never saw committed (decision 0046).
+ *       logs, including entries that it never saw committed (docs/internals/replication.md).
  * </ul>
  *
  * <h2>Limits</h2>

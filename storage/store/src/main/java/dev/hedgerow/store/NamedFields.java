@@ -15,7 +15,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An immutable metadata record, stored as a tuple of alternating names and values (decision 0169).
+ * An immutable metadata record, stored as a tuple of alternating names and values
+ * (docs/internals/store.md).
  *
  * <p>As in Protocol Buffers, readers ignore unknown fields and writers preserve them. A writer sets
  * every field that it knows, absent ones included, and calls {@link #update}. A name that begins

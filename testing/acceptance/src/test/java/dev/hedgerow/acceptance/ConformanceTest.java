@@ -24,8 +24,8 @@ import tools.jackson.databind.json.JsonMapper;
  * Requests to the DynamoDB API with AWS's answers in us-east-1 in November 2026.
  *
  * <p>The facts are recorded responses of Amazon DynamoDB itself, not of an emulator or of Hedgerow.
- * Decision 0010 lists the one that differs and the rules that were derived from them. The
- * repository has no tool to record them again, so a fact changes only with a new response of AWS.
+ * docs/internals/testing.md says which rules were derived from them. The repository has no tool to
+ * record them again, so a fact changes only with a new response of AWS.
  *
  * <p>{@code dynamodb-facts.jsonl} starts with the tables and items. After them, each line is a
  * fact: its kind and name, and its calls with the expected answers, as {@link ExpectedAnswer} reads

@@ -724,7 +724,7 @@ final class MemoryModel {
 
     /**
      * The new facts of main that equal one which both sides have deleted. Each is a conflict, and
-     * {@code theirs} deletes it (decision 0112).
+     * {@code theirs} deletes it (docs/internals/merges.md).
      */
     private Stream<String> copiesOfForgotten(Learner learner) {
         Set<Fact> forgotten =

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Keeps the stable Java API self-contained, and makes every change of it visible in a diff
- * (decision 0098).
+ * (docs/internals/server.md).
  */
 final class JavaSurfaceTest {
     private static final String API = "dev.hedgerow.database.";

@@ -17,7 +17,10 @@ import java.util.stream.Collectors;
 final class ModuleRules {
     private static final String ROOT = "dev.hedgerow.";
 
-    /** The server's view of the database, which keeps its root package small (decision 0098). */
+    /**
+     * The server's view of the database, which keeps its root package small
+     * (docs/internals/server.md).
+     */
     private static final String FOR_THE_SERVER = ROOT + "database.host";
 
     /** The base of all features, which offers a package for each subject. */

@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 
 /**
  * The value of {@code --if-version}: what a reviewer has read, as {@code DIGEST.FROM.INTO}. Its
- * parts are the preconditions of the API (decision 0111).
+ * parts are the preconditions of the API (docs/internals/reviews.md).
  */
 record ReviewVersion(String digest, String from, String into) {
     private static final Pattern FORM =

@@ -15,8 +15,8 @@ import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the loaded classes with which a JVM starts: the AOT cache of the wheels (decision 0127),
- * or else a class archive that the JVM writes at its first exit (decision 0127).
+ * Chooses the loaded classes with which a JVM starts: the AOT cache of the wheels, or else a class
+ * archive that the JVM writes at its first exit (docs/internals/clients.md).
  */
 final class ClassArchives {
     /** 2000-01-01, the time that the jars had in the training. */

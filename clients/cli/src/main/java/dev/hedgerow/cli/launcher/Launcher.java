@@ -154,8 +154,8 @@ final class Launcher {
         add("-XX:TrimNativeHeapInterval=" + IDLE_MILLIS);
 
         if (command.has("--managed")) {
-            // A library's server lives briefly, and C2 pays only in loops over rows (decision
-            // 0127).
+            // A library's server lives briefly, and C2 pays only in loops over rows
+            // (docs/internals/clients.md).
             add("-XX:+UnlockDiagnosticVMOptions");
             add("-XX:CompilerDirectivesFile=" + new File(home, "lib/compiler.directives"));
             // Methods of the AOT cache run without profiling for about a million calls.

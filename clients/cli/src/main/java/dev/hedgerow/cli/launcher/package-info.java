@@ -1,5 +1,6 @@
 /**
- * Decides, on every system, which JVM runs a command and with which options (decision 0143).
+ * Decides, on every system, which JVM runs a command and with which options
+ * (docs/internals/clients.md).
  *
  * <p>A shim finds Java, runs {@link Launcher} in a small JVM, and executes the command line that it
  * prints. The shim is {@code bin/hedgerow}, or on Windows the package {@code hedgerow_server} of

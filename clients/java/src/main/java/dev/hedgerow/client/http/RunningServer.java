@@ -11,7 +11,7 @@ import tools.jackson.core.JacksonException;
 
 /**
  * An entry of the user's {@linkplain Platform#serverRegistry server registry}. Addresses come only
- * from there, because any other directory can be a cloned repository (decision 0151).
+ * from there, because any other directory can be a cloned repository (docs/internals/access.md).
  *
  * @param cluster the id of its cluster; empty if it runs alone
  * @param certificate the file with its certificate; empty if it uses no TLS

@@ -35,7 +35,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
- * Puts a restored or an empty graph in the place of an existing one (decisions 0149 and 0183).
+ * Puts a restored or an empty graph in the place of an existing one (docs/internals/backups.md).
  *
  * <p>The restored graph has a new id. One transaction deletes the existing graph, and gives its
  * name, protections and {@linkplain GraphPart#replaced parts} to the successor. Caches and open

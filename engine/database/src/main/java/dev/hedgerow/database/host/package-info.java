@@ -2,9 +2,10 @@
  * What a server builds on: the {@link dev.hedgerow.database.host.Engine} of a database,
  * transactions that ask an {@link dev.hedgerow.database.host.Access}, the {@link
  * dev.hedgerow.database.host.GraphPart}s of features, and the durable operations that migrate,
- * compact, delete and erase graphs (decisions 0059, 0060 and 0098). The package is internal: the
- * public API reaches it through {@link dev.hedgerow.database.host.Program}. {@link
- * dev.hedgerow.database.host.CheckedTransaction} has the overview of what transactions check.
+ * compact, delete and erase graphs (docs/internals/store.md and docs/internals/server.md). The
+ * package is internal: the public API reaches it through {@link
+ * dev.hedgerow.database.host.Program}. {@link dev.hedgerow.database.host.CheckedTransaction} has
+ * the overview of what transactions check.
  *
  * <pre>
  * subspace 20

@@ -1,6 +1,7 @@
 /**
- * Shares CPU and memory between the queries and imports of all callers (decision 0153), and queues
- * writes that keep conflicting (decision 0054).
+ * Shares CPU and memory between the queries and imports of all callers
+ * (docs/internals/resources.md), and queues writes that keep conflicting
+ * (docs/internals/writes.md).
  */
 @NullMarked
 package dev.hedgerow.query.admission;

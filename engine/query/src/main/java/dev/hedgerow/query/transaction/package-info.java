@@ -1,6 +1,6 @@
 /**
  * Transactions of Cypher statements: read committed with statement retries, as in TiDB's
- * pessimistic mode and in CockroachDB, or serializable. Decision 0067 has the reasons.
+ * pessimistic mode and in CockroachDB, or serializable. docs/internals/writes.md has the reasons.
  *
  * <h2>Model</h2>
  *

@@ -107,7 +107,7 @@ public final class Authorizer {
 
     /**
      * The origin of a schema change. A caller without that privilege on main must not hold main up
-     * (decision 0153).
+     * (docs/internals/resources.md).
      */
     public static Origin schemaOrigin(Principal principal, Graph graph) {
         Branch main = graph.branch(Branch.MAIN);

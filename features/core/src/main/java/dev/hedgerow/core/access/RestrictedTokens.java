@@ -24,9 +24,9 @@ import dev.hedgerow.database.host.Access;
 import java.util.Set;
 
 /**
- * All that a token for some branches may call (decision 0132). Such a token is an agent's: it
- * reads, works on its own branches, and proposes. Whatever is not listed here is denied to it,
- * whatever its right is. The tools of MCP are requests to these routes.
+ * All that a token for some branches may call (docs/internals/access.md). Such a token is an
+ * agent's: it reads, works on its own branches, and proposes. Whatever is not listed here is denied
+ * to it, whatever its right is. The tools of MCP are requests to these routes.
  *
  * <p>An entry only admits a call. {@link Authorizer} still decides about its graph and branch.
  */

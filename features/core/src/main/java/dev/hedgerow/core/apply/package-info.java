@@ -1,6 +1,6 @@
 /**
  * {@code hedgerow apply}: deploys a directory of migrations and stored queries, or one schema, to
- * many graphs (decision 0162).
+ * many graphs (docs/internals/graphs.md).
  *
  * <p>{@link SourceTree} parses the files, and finds what a branch lacks. {@link Deployment} commits
  * that with the caller's rights. {@link dev.hedgerow.database.host.ApplyToGraphs} pages through the

@@ -21,9 +21,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Proposes a local branch to the origin, where {@link PushReceiver} does the rest (decision 0174).
- * It stores each attempt before its request, so that the next push learns the outcome of a lost
- * one. One thread uses it, once.
+ * Proposes a local branch to the origin, where {@link PushReceiver} does the rest
+ * (docs/internals/sources.md). It stores each attempt before its request, so that the next push
+ * learns the outcome of a lost one. One thread uses it, once.
  */
 final class Push {
     private static final int COMMITS_MAX = 1_000;

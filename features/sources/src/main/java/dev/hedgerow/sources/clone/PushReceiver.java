@@ -48,8 +48,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * The origin's side of one push (decision 0174). It trusts nothing in it: each step is one that the
- * caller could request by itself, with the same checks. One thread uses it, once.
+ * The origin's side of one push (docs/internals/sources.md). It trusts nothing in it: each step is
+ * one that the caller could request by itself, with the same checks. One thread uses it, once.
  *
  * <p>The first push creates a branch at the base, commits the patches and opens a review. A later
  * one commits them to a side branch, which starts at the previous push, and merges that. So what

@@ -1,6 +1,6 @@
 /**
- * Graphs whose source is another graph, their <em>origin</em> (decision 0165). The snapshot is an
- * export, and the log is the change feed, from a server or a publication.
+ * Graphs whose source is another graph, their <em>origin</em> (docs/internals/sources.md). The
+ * snapshot is an export, and the log is the change feed, from a server or a publication.
  *
  * <ol>
  *   <li>Only a pull changes main. Each of its commits moves the checkpoint by compare-and-set, so a

@@ -1,6 +1,7 @@
 /**
- * Copies of a graph: a fork of one state, and a dump of all retained versions (decision 0062). Both
- * become a new graph by one bulk load, which the transaction that registers the name publishes.
+ * Copies of a graph: a fork of one state, and a dump of all retained versions
+ * (docs/internals/graphs.md). Both become a new graph by one bulk load, which the transaction that
+ * registers the name publishes.
  *
  * <p>A dump has lines of JSON: a header, pages, and a trailer. {@code data} is a deflated tuple of
  * records in base64. Each checksum is the CRC-32C of the header and all inflated pages so far.

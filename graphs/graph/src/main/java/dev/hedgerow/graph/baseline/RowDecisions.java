@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What people have decided against the files for one imported row, so that no release asks again
- * (decision 0155). A decision only keeps what the graph has. It never writes, so it cannot
- * overwrite a later edit.
+ * (docs/internals/loads.md). A decision only keeps what the graph has. It never writes, so it
+ * cannot overwrite a later edit.
  *
  * @param isAbsent whether the files lack the row now. Its baseline then has their last values, and
  *     no sync deletes it

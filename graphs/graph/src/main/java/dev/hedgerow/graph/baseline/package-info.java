@@ -1,6 +1,6 @@
 /**
- * The stored state of repeated imports (decision 0155), which merges and schema changes also
- * maintain. The package {@code dataset} runs the imports.
+ * The stored state of repeated imports (docs/internals/loads.md), which merges and schema changes
+ * also maintain. The package {@code dataset} runs the imports.
  *
  * <p>A <i>dataset</i> is a named series of imports. Its <i>mapping</i> has a row for each table
  * ({@link Datasets}). Its {@link Baseline} has, for each imported node and relationship, the values

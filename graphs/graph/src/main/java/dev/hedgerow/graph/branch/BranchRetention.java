@@ -25,7 +25,7 @@ import java.util.TreeSet;
 
 /**
  * Retains what later merges need: fork points and merge bases beyond the retention of the graph,
- * and deleted branches that have forks or can still be a merge base (decisions 0048 and 0138).
+ * and deleted branches that have forks or can still be a merge base (docs/internals/graphs.md).
  *
  * <p>The <em>successors</em> of a branch are its forks and the branches into which it was merged. A
  * deleted branch with one successor is never a best common ancestor again: whatever contains one of

@@ -21,7 +21,8 @@ import java.util.Optional;
 import java.util.stream.StreamSupport;
 
 /**
- * Frees the space of the branches that {@link BranchRetention} has dropped (decision 0048).
+ * Frees the space of the branches that {@link BranchRetention} has dropped
+ * (docs/internals/graphs.md).
  *
  * <p>No view, tag or merge reads a dropped branch. Only the history of a value follows a merge into
  * it, from its one successor, the <em>holder</em>, and reads it as of that merge. So its versions

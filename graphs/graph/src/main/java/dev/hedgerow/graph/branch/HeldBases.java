@@ -20,7 +20,8 @@ import java.util.Optional;
 
 /**
  * Protects the states of merged branches that later merges can need as their bases, in one
- * transaction (decision 0138). A state is protected once, while any branch <em>holds</em> it.
+ * transaction (docs/internals/graphs.md). A state is protected once, while any branch
+ * <em>holds</em> it.
  *
  * <p>The target of a merge holds the merged state until its next merge of that branch. The forks
  * that were created in between share that state. So the oldest branch of that time then holds it

@@ -39,10 +39,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Blame: finds the commits that set values (decision 0157). A row has the commit that wrote it, so
- * its earlier versions are read one by one until the value differs. As in {@code git blame}, a
- * commit passes a value on to its first parent if that has it, and otherwise to the state that it
- * merged or restored. A search that reaches a limit or the retention names no commit.
+ * Blame: finds the commits that set values (docs/internals/graphs.md). A row has the commit that
+ * wrote it, so its earlier versions are read one by one until the value differs. As in {@code git
+ * blame}, a commit passes a value on to its first parent if that has it, and otherwise to the state
+ * that it merged or restored. A search that reaches a limit or the retention names no commit.
  *
  * <p>It keeps some states open, because the rows of a request often have the same commits.
  */

@@ -1,8 +1,8 @@
 /**
  * The life cycle of branches and tags, and the readers of their history. Creating a branch copies
  * no rows, so branches depend on each other's old versions. This package keeps those versions
- * readable while a fork or merge can need them, and reclaims them afterwards (decisions 0048 and
- * 0138).
+ * readable while a fork or merge can need them, and reclaims them afterwards
+ * (docs/internals/graphs.md).
  *
  * <h2>Model</h2>
  *

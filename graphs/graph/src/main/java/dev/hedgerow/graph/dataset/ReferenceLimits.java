@@ -20,7 +20,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The cardinality constraints that an import of tables gives an open graph (decision 0155).
+ * The cardinality constraints that an import of tables gives an open graph
+ * (docs/internals/loads.md).
  *
  * <p>A column with one reference limits its relationship type for its label, if neither a dataset
  * nor the graph has such relationships yet. A table that can have several for a node withdraws that

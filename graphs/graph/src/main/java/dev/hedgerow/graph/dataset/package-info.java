@@ -1,7 +1,7 @@
 /**
  * Repeated imports as three-way merges, like the last applied configuration of {@code kubectl
- * apply} (decision 0155). The package {@code baseline} defines datasets, and stores their mappings
- * and baselines.
+ * apply} (docs/internals/loads.md). The package {@code baseline} defines datasets, and stores their
+ * mappings and baselines.
  *
  * <h2>Order of an import</h2>
  *

@@ -1,6 +1,6 @@
 /**
  * Erases a node, a selection of nodes, a property or a type from all versions of all branches
- * (decision 0060).
+ * (docs/internals/store.md).
  *
  * <p>A {@code Subject} says what to erase. It is a row of the graph until the erasure ends, so that
  * the record of the operation holds no key. {@code Eraser} deletes a node from the heads with

@@ -17,7 +17,8 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * Commits an {@link UpdateBatch}: in a transaction, or a large one as a bulk load (decision 0160).
+ * Commits an {@link UpdateBatch}: in a transaction, or a large one as a bulk load
+ * (docs/internals/writes.md).
  *
  * <p>The rows of a batch are complete and valid, and have no index entries. So the load needs no
  * {@link LoadWriter}, and reads no stored row. The transaction that publishes it checks that no

@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the stored nodes that the tables of a load can name, at a cost that follows the load and
- * not the graph (decision 0141). It may read more nodes, because {@link NodeJoin} compares the
- * keys.
+ * not the graph (docs/internals/loads.md). It may read more nodes, because {@link NodeJoin}
+ * compares the keys.
  *
  * <p>A uniqueness constraint has entries in the store, in which the keys of its label are looked
  * up. Other labels need the {@link EntityIndex}. That passes all nodes of a label if the load syncs

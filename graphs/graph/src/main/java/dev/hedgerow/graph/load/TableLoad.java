@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Loads tables into an open graph, as {@code MERGE} and {@code SET} would, by turning them into its
- * stored rows (decision 0141).
+ * stored rows (docs/internals/loads.md).
  *
  * <p>A table names nodes by the values of a key property, and the store by their ids. So the rows,
  * and the ends of the relationships, are sorted by label and key while they are read. {@link

@@ -35,9 +35,9 @@
  * too.
  *
  * <p>A <i>first</i> load, into types without rows, skips the external sorts and joins while it has
- * memory (decision 0181). {@link LoadSorter} keeps its records, {@link HashKeyJoin} finds the ends
- * in an open graph, and {@link RankedRows} orders them for the same writer. After step 6, the
- * columns are built from them.
+ * memory (docs/internals/loads.md). {@link LoadSorter} keeps its records, {@link HashKeyJoin} finds
+ * the ends in an open graph, and {@link RankedRows} orders them for the same writer. After step 6,
+ * the columns are built from them.
  *
  * <h2>Invariants</h2>
  *

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which versions of an open graph's row are one entity (decision 0112).
+ * Decides which versions of an open graph's row are one entity (docs/internals/merges.md).
  *
  * <p>Equal derived ids do not say so: the entity can have been deleted and created again. Equal
  * incarnations do. Entities that two branches have created concurrently with one identity are
@@ -70,7 +70,7 @@ final class Incarnations {
     /**
      * The versions as a merge compares them. Those of one entity have one incarnation, and a base
      * that both sides have deleted is absent, unless only one of them has created the id again: the
-     * deletion of the other must then conflict with the new entity (decision 0112).
+     * deletion of the other must then conflict with the new entity (docs/internals/merges.md).
      */
     RowVersions aligned(
             @Nullable Map<Integer, Object> base,

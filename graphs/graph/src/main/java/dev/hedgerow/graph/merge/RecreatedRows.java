@@ -30,8 +30,8 @@ import java.util.function.Predicate;
 
 /**
  * Finds the rows that one side has deleted, and that the other side has deleted and created again
- * with equal values under a new id (decision 0112). By key, such a row is deleted on both sides and
- * its copy is an insertion, so the deletion would have no effect.
+ * with equal values under a new id (docs/internals/merges.md). By key, such a row is deleted on
+ * both sides and its copy is an insertion, so the deletion would have no effect.
  *
  * <p>The rows of the base that both sides lack and the rows that either side has added are sorted
  * by a <i>fingerprint</i> of everything but their ids. If a side has added fewer rows with a

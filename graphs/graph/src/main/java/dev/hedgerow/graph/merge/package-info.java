@@ -39,7 +39,7 @@
  *       are converted to the result.
  *   <li>The commit log lists the keys that theirs has changed since the base.
  *   <li>{@link MergeResolver} decides these rows in key order, and those that depend on them. It is
- *       the same for every request and size (decision 0171).
+ *       the same for every request and size (docs/internals/merges.md).
  *   <li>A <i>small</i> merge stages the result in its transaction ({@link StagedMerge}), which
  *       checks the constraints and commits ({@link MergeCommit}). If ours is the base, the outcome
  *       can be a fast-forward: still a new commit, but one that can reuse the cached columns of

@@ -15,9 +15,9 @@ import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The lineages of branches (decision 0138). The row of a branch names only its base. A branch that
- * has been forked repeats its base in a row by its number. That row never changes, so a server
- * reads it once, and a lineage of any depth costs one lookup in memory.
+ * The lineages of branches (docs/internals/graphs.md). The row of a branch names only its base. A
+ * branch that has been forked repeats its base in a row by its number. That row never changes, so a
+ * server reads it once, and a lineage of any depth costs one lookup in memory.
  */
 public final class Ancestry {
     /** About 250 bytes each. */

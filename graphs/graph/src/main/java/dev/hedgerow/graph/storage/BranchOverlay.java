@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * below it.
  *
  * <p>A read of a shallow branch looks in each ancestor. In a deep one, {@link KeySummaries} say
- * which ancestors have the key, so depth adds no reads (decision 0138). Not thread-safe.
+ * which ancestors have the key, so depth adds no reads (docs/internals/graphs.md). Not thread-safe.
  */
 @SuppressWarnings("MutablePublicArray") // a value of the store, which is never modified
 public final class BranchOverlay {

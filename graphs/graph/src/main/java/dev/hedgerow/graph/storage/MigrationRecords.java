@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The migrations that a branch has had, as rows of a hidden type (decision 0162). {@link
+ * The migrations that a branch has had, as rows of a hidden type (docs/internals/graphs.md). {@link
  * CommitWriter} adds the row to the commit of the migration, whichever path that takes.
  */
 public final class MigrationRecords {

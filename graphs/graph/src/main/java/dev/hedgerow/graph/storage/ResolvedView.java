@@ -62,7 +62,8 @@ public record ResolvedView(BranchRecord branch, CommitTimestamp at) {
     /**
      * The same state at the newest timestamp that the store keeps; this view if it keeps none. A
      * state lasts until the next commit of its branch, so a tag, fork point, merge base or release
-     * keeps its commit readable by protecting any timestamp of that interval (decision 0147).
+     * keeps its commit readable by protecting any timestamp of that interval
+     * (docs/internals/graphs.md).
      */
     private ResolvedView newest(Reader now, GraphContext context) {
         Segment lineage = context.lineage(branch, now.stamp());

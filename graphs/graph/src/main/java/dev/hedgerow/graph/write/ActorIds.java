@@ -36,8 +36,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a writer from choosing generated node ids (decision 0132). With the id of a node that is
- * pending on another branch, it could make a later merge join that node with its own.
+ * Keeps a writer from choosing generated node ids (docs/internals/access.md). With the id of a node
+ * that is pending on another branch, it could make a later merge join that node with its own.
  *
  * <p>An id that both the branch and main lack is replaced by a SHA-256 hash of the actor and that
  * id, in nodes and at the ends of relationships. The mapping has no state, so rows can come in any
@@ -45,8 +45,8 @@ import org.jspecify.annotations.Nullable;
  * one opens. Invalid ids are left to {@link RowValidator}. Not thread-safe.
  *
  * <p>The rows of a clone also name their new relationships, whose hashes cover the type and the
- * ends (decision 0174). An insert keeps a derived id that {@code MERGE} could give it. Such a node
- * must come before its relationships.
+ * ends (docs/internals/sources.md). An insert keeps a derived id that {@code MERGE} could give it.
+ * Such a node must come before its relationships.
  */
 public final class ActorIds implements AutoCloseable {
     private static final String ID = "id";

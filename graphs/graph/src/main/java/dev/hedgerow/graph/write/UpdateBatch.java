@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The rows of a {@link ColumnUpdate} in their stored form, which a commit puts without staging a
- * change for each (decision 0160).
+ * change for each (docs/internals/writes.md).
  *
  * <p>Rules are looked up once per column. Like the batches of a load, this class rejects nothing:
  * an update with an invalid value, or one that needs index entries, is left to the row path, which

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * How the cells of a column were last parsed. A dataset stores it, so that an unchanged cell keeps
  * its value whatever the other cells of a release show, also after the column has become a string
- * (decision 0155).
+ * (docs/internals/loads.md).
  */
 public final class ColumnFormat {
     private static final Property STRING = Schemas.property("p", "String");

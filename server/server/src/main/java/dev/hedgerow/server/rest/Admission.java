@@ -21,8 +21,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Admission control for every route (decision 0153). A handler, and the writer of its stream, wait
- * for the caller's turn at the CPU slots, and run with the caller's account as {@link
+ * Admission control for every route (docs/internals/resources.md). A handler, and the writer of its
+ * stream, wait for the caller's turn at the CPU slots, and run with the caller's account as {@link
  * ResourceAccount#current}. Health checks and sign-ins have no caller, and do not come here.
  */
 final class Admission {

@@ -20,9 +20,9 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Keeps a managed server alive while programs hold it (decision 0100). A hold is a connection to a
- * port on loopback, so the operating system ends that of a killed process. Each side proves that it
- * knows the administrator's token, without sending it. All messages are lines:
+ * Keeps a managed server alive while programs hold it (docs/internals/clients.md). A hold is a
+ * connection to a port on loopback, so the operating system ends that of a killed process. Each
+ * side proves that it knows the administrator's token, without sending it. All messages are lines:
  *
  * <pre>
  * server:  NONCE

@@ -10,7 +10,10 @@ import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.util.LifeCycle;
 
-/** Corrects states of Apache Ratis 3.3.0 for which it has no public method (decision 0037). */
+/**
+ * Corrects states of Apache Ratis 3.3.0 for which it has no public method
+ * (docs/internals/replication.md).
+ */
 final class RatisInternals {
     private static final String PACKAGE = "org.apache.ratis.server.";
     static final String UNSUPPORTED = "This version of Apache Ratis is not supported";

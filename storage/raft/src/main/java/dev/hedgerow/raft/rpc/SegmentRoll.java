@@ -8,7 +8,7 @@ import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLog;
 
 /**
  * Closes the open segment of a log, as Apache Ratis 3.3.0 does when it is full. Ratis deletes only
- * closed segments, and has no public method for this (decision 0060).
+ * closed segments, and has no public method for this (docs/internals/store.md).
  */
 public final class SegmentRoll {
     private static final String PACKAGE = "raftlog.segmented.";

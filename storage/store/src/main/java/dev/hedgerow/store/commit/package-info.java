@@ -35,8 +35,8 @@
  * </ol>
  *
  * <p>A transaction across groups uses two-phase commit, which {@code store.group} coordinates
- * (decision 0038). This package is the participant: a prepare validates and stores an {@link
- * Intent}, which locks its reads and writes until it is resolved.
+ * (docs/internals/replication.md). This package is the participant: a prepare validates and stores
+ * an {@link Intent}, which locks its reads and writes until it is resolved.
  *
  * <h2>Invariants</h2>
  *

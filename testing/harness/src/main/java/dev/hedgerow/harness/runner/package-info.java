@@ -1,5 +1,5 @@
 /**
- * The test runner behind {@code ./hedgerow test} (decision 0170).
+ * The test runner behind {@code ./hedgerow test} (docs/internals/testing.md).
  *
  * <p>Maven runs the tests of a module only after those of all its dependencies, which leaves cores
  * idle, and starts a JVM for each module. So Maven only builds, and writes each module's class path

@@ -142,7 +142,7 @@ final class MovesTest {
                     .extracting(row -> row.key().toString())
                     .isNotEmpty()
                     .filteredOn(OF_THE_CELL.asMatchPredicate().negate())
-                    // Usage stays in the cell that has counted it (decision 0164).
+                    // Usage stays in the cell that has counted it (docs/internals/cells.md).
                     .filteredOn(key -> !key.startsWith("20[usage, "))
                     .as("keys outside of the scope")
                     .isEmpty();

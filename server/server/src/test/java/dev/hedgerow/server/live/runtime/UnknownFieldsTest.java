@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A server meets metadata that a newer release has written (decision 0169). */
+/** A server meets metadata that a newer release has written (docs/internals/store.md). */
 @Timeout(120)
 @SystemTier
 class UnknownFieldsTest {

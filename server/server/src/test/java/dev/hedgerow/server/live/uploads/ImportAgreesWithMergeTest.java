@@ -19,9 +19,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 import tools.jackson.databind.JsonNode;
 
 /**
- * An import has its own pass over the files (decision 0171), but must decide as the merge of a
- * branch does that has only imported them. Each pair of an edit and a release has its own rows: the
- * towns {@code a} and {@code b}, and a road between them.
+ * An import has its own pass over the files (docs/internals/merges.md), but must decide as the
+ * merge of a branch does that has only imported them. Each pair of an edit and a release has its
+ * own rows: the towns {@code a} and {@code b}, and a road between them.
  */
 final class ImportAgreesWithMergeTest {
     private static final String A = "MATCH (a:Town {id: 'a#'}) ";
