@@ -1,4 +1,4 @@
-# The figures of README.md, performance.md and comparison.md. After a change: ./hedgerow test FiguresTest -Dgenerate
+# The figures of README.md and performance.md. After a change: ./hedgerow test FiguresTest -Dgenerate
 #
 # All are from virtual machines with two cores, Linux on x86-64 and Java 25. `commit` is the version of Hedgerow.
 # A row has `ours` and `theirs` in one unit, or only their `ratio`. With a `summary`, it is also in the short table.

@@ -17,18 +17,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
 /**
- * Generates the measurements of three pages from {@code results.yaml}, which describes its fields.
+ * Generates the measurements of two pages from {@code results.yaml}, which describes its fields.
  */
 final class FiguresTest {
-    static final List<String> PAGES =
-            List.of(
-                    "README.md",
-                    "docs/explanation/performance.md",
-                    "docs/explanation/comparison.md");
+    static final List<String> PAGES = List.of("README.md", "docs/explanation/performance.md");
 
     private static final Pattern BLOCK =
             Pattern.compile("(?s)<!-- results: ([a-z]+) -->.*?<!-- end -->");
@@ -52,6 +49,7 @@ final class FiguresTest {
 
     @ParameterizedTest
     @FieldSource("PAGES")
+    @ValueSource(strings = "docs/explanation/comparison.md")
     void proseHasNoTimesOrRatiosOfItsOwn(String page) throws IOException {
         assertThat(BLOCK.matcher(Files.readString(Repository.file(page))).replaceAll(""))
                 .doesNotContainPattern("\\d( ?[mµ]?s| times|/s)\\b|\\d ?[×%]");
