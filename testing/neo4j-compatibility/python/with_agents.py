@@ -1,4 +1,4 @@
-"""Runs the examples of docs/how-to/clients/frameworks.md with scripted models. The argument is a new directory."""
+"""Runs the examples of docs/how-to/clients/agents.md with scripted models. The argument is a new directory."""
 
 import asyncio
 import os
@@ -17,7 +17,7 @@ from pydantic_ai.models.function import FunctionModel
 BIG = 2047948614742839297
 URL, TOKEN = os.environ["HEDGEROW_URL"], os.environ["HEDGEROW_TOKEN"]
 folder = Path(sys.argv[1])
-page = Path("../../docs/how-to/clients/frameworks.md").read_text(encoding="utf-8")
+page = Path("../../docs/how-to/clients/agents.md").read_text(encoding="utf-8")
 http = httpx.Client(base_url=URL, headers={"Authorization": f"Bearer {TOKEN}"}, timeout=60)
 
 

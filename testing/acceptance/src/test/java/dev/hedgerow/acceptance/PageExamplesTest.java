@@ -234,7 +234,6 @@ final class PageExamplesTest {
                 "search/search",
                 "versions/versions",
                 "versions/reviews",
-                "versions/many-agents",
                 "operations/operating-a-server"
             })
     @LongTier
