@@ -69,12 +69,12 @@ final class PlanCache {
         }
     }
 
-    record Prepared(PreparedQuery query, PlanNotes notes) {
+    record Prepared(PreparedQuery query, PlanUsage usage) {
         /**
          * Only a read without procedures, whose last execution was short, may occupy an event loop.
          */
         void offloadUnlessShort() {
-            if (!notes.wasShort() || query.isUpdate() || query.callsProcedures()) {
+            if (!usage.wasShort() || query.isUpdate() || query.callsProcedures()) {
                 InlineThread.offload();
             }
         }
@@ -84,7 +84,7 @@ final class PlanCache {
     private static final class Entry {
         private record Use(GraphId graph, PreparedQuery plan) {}
 
-        private final PlanNotes notes = new PlanNotes();
+        private final PlanUsage usage = new PlanUsage();
         private volatile Use last;
 
         Entry(GraphId graph, PreparedQuery plan) {
@@ -97,7 +97,7 @@ final class PlanCache {
                 use = new Use(graph, use.plan().forAnotherGraph());
                 last = use;
             }
-            return new Prepared(use.plan(), notes);
+            return new Prepared(use.plan(), usage);
         }
     }
 

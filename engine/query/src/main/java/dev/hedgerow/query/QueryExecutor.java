@@ -554,7 +554,7 @@ final class QueryExecutor {
             return summary;
         } finally {
             release.run();
-            prepared.ifPresent(each -> each.notes().ran(clock.nanos() - begun));
+            prepared.ifPresent(each -> each.usage().ran(clock.nanos() - begun));
         }
     }
 

@@ -260,7 +260,7 @@ public final class SlowQueryLog {
         String text = entry.request.text().strip();
         boolean isLong = text.length() > TEXT_MAX;
         String shown =
-                plan.notes()
+                plan.usage()
                         .shown(() ->
                                 QueryText.withoutValues(
                                         isLong ? text.substring(0, TEXT_MAX) : text));

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.harness.Seeds;
 import dev.hedgerow.harness.SystemTier;
-import dev.hedgerow.server.live.core.ServedGraphs.Port;
+import dev.hedgerow.server.live.core.ReadModelSide.Port;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -41,10 +41,10 @@ final class ShortReadsModelTest {
     private final Set<String> outcomes = new TreeSet<>();
 
     @SuppressWarnings("NullAway.Init") // compare starts them
-    private ServedGraphs fast;
+    private ReadModelSide fast;
 
     @SuppressWarnings("NullAway.Init")
-    private ServedGraphs plain;
+    private ReadModelSide plain;
 
     private int size;
 
@@ -60,8 +60,8 @@ final class ShortReadsModelTest {
 
     private void compare(int members, int rounds) throws IOException {
         size = members;
-        try (var first = new ServedGraphs(folder.resolve("fast"), size, false);
-                var second = new ServedGraphs(folder.resolve("plain"), 1, true)) {
+        try (var first = new ReadModelSide(folder.resolve("fast"), size, false);
+                var second = new ReadModelSide(folder.resolve("plain"), 1, true)) {
             fast = first;
             plain = second;
             NAMES.forEach(this::create);
@@ -92,10 +92,10 @@ final class ShortReadsModelTest {
     }
 
     private void compareRecords() {
-        assertThat(both("spans", ServedGraphs::spanCounts))
+        assertThat(both("spans", ReadModelSide::spanCounts))
                 .containsKey("bolt transaction/query/execution");
-        assertThat(both("usage", ServedGraphs::usage)).isNotEmpty();
-        assertThat(both("audit", ServedGraphs::audit)).containsKey("[mia, read, a, done]");
+        assertThat(both("usage", ReadModelSide::usage)).isNotEmpty();
+        assertThat(both("audit", ReadModelSide::audit)).containsKey("[mia, read, a, done]");
     }
 
     /** Each scene changes something, and takes back what would hide the effects of later ones. */
@@ -258,12 +258,12 @@ final class ShortReadsModelTest {
                                 body.isEmpty() && method.equals("DELETE") ? null : body));
     }
 
-    private void change(String title, Function<ServedGraphs, String> change) {
+    private void change(String title, Function<ReadModelSide, String> change) {
         succeeds(title, change);
         readAll();
     }
 
-    private void succeeds(String title, Function<ServedGraphs, String> change) {
+    private void succeeds(String title, Function<ReadModelSide, String> change) {
         history.add(title);
         assertThat(both(title, change)).as(title).isEqualTo("ok");
     }
@@ -289,7 +289,7 @@ final class ShortReadsModelTest {
         }
     }
 
-    private <T> T both(String title, Function<ServedGraphs, T> step) {
+    private <T> T both(String title, Function<ReadModelSide, T> step) {
         T expected = step.apply(plain);
         assertThat(step.apply(fast))
                 .as("%s, with the seed %d, after %s", title, seed, history)

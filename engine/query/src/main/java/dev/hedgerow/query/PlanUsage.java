@@ -6,7 +6,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** What the executions of one cached plan leave for the next ones. Thread-safe. */
-final class PlanNotes {
+final class PlanUsage {
     /** Well above the budget of an {@link InlineThread}, so that a short pause changes nothing. */
     private static final long SHORT_NANOS = Duration.ofMillis(2).toNanos();
 

@@ -31,7 +31,7 @@ import tools.jackson.databind.JsonNode;
  * One side of {@link ShortReadsModelTest}: servers with graphs and callers. Its methods return what
  * a client sees, without ids and times. A server that runs alone stands for every member.
  */
-final class ServedGraphs implements AutoCloseable {
+final class ReadModelSide implements AutoCloseable {
     static final String READ = "MATCH (p:Person) RETURN p.id, p.email ORDER BY p.id";
 
     /** How many requests a token can have at a time. */
@@ -60,7 +60,7 @@ final class ServedGraphs implements AutoCloseable {
     /**
      * @param isPlain whether it has neither read caches nor inline threads
      */
-    ServedGraphs(Path folder, int size, boolean isPlain) throws IOException {
+    ReadModelSide(Path folder, int size, boolean isPlain) throws IOException {
         Environment system = Environment.system();
         Threads threads = isPlain ? withoutInline(system.threads()) : system.threads();
         var machine =
@@ -253,7 +253,7 @@ final class ServedGraphs implements AutoCloseable {
         }
         seen.add(read(0, Port.BOLT, "busy", graph, "main"));
         seen.add(read(0, Port.REST, "busy", graph, "main"));
-        open.forEach(ServedGraphs::close);
+        open.forEach(ReadModelSide::close);
         return seen;
     }
 
@@ -301,7 +301,7 @@ final class ServedGraphs implements AutoCloseable {
 
     @Override
     public void close() {
-        connections.values().forEach(ServedGraphs::close);
+        connections.values().forEach(ReadModelSide::close);
         members.reversed().forEach(LiveServer::close);
     }
 }
