@@ -1,15 +1,16 @@
 package dev.hedgerow.columns;
 
 import dev.hedgerow.columns.table.WritableTables;
+import dev.hedgerow.columns.table.WrittenRows;
 import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.graph.Change;
-import dev.hedgerow.graph.ColumnUpdate;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Statement.ReadSet;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Ids;
 import java.util.List;
-import java.util.function.Predicate;
+import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +31,11 @@ public final class WritableVersion {
         this.data = Layouts.writable(base.tables(), base.indexes(), new Ids(environment));
     }
 
+    /** Saves the work for {@link Changes#reads}, which must not be called then. */
+    public void skipReadSet() {
+        data.skipReadSet();
+    }
+
     /** The graph for the statement, which has a writer. */
     public GraphData data() {
         return data;
@@ -42,17 +48,14 @@ public final class WritableVersion {
      * @param rows make the base version equal to it, at most one for each entity. A long list
      *     computes its elements while it is read.
      * @param readSet computes what the rows depend on, which only a serializable transaction needs
-     * @param touched the entities that were written, also those that are unchanged in the end; new
-     *     ones only if another transaction can name them
+     * @param unchanged the entities that were written without effect; new ones only if another
+     *     transaction can name them
      */
     public record Changes(
             GraphVersion version,
             List<Change> rows,
             Supplier<ReadSet> readSet,
-            List<EntityKey> touched) {
-        public Changes {
-            touched = List.copyOf(touched);
-        }
+            List<EntityKey> unchanged) {
 
         public ReadSet reads() {
             return readSet.get();
@@ -61,23 +64,20 @@ public final class WritableVersion {
 
     /** Ends the statement. */
     public Changes finish() {
-        return finish(Integer.MAX_VALUE, _ -> false, () -> {});
+        return finish(Integer.MAX_VALUE, _ -> {});
     }
 
     /**
-     * Ends the statement, and offers its changes as columns if it has updated at least so many
-     * rows.
+     * Ends the statement.
      *
-     * @param takes whether it will commit the update. The result then has no rows.
-     * @param beforeRows otherwise, runs before an object is allocated for each row
+     * @param beforeRows runs before an object is allocated for each row. It gets the name of a type
+     *     if the statement has only updated rows of that type, and at least {@code rowsMin}.
      */
-    public Changes finish(int rowsMin, Predicate<ColumnUpdate> takes, Runnable beforeRows) {
+    public Changes finish(int rowsMin, Consumer<Optional<String>> beforeRows) {
         var version = base.with(data.finish());
-        if (data.update(rowsMin).filter(takes).isPresent()) {
-            return new Changes(version, List.of(), this::reads, List.of());
-        }
-        beforeRows.run();
-        return new Changes(version, data.changes(), this::reads, data.touched());
+        beforeRows.accept(data.updatedType(rowsMin));
+        WrittenRows written = data.changes();
+        return new Changes(version, written.changes(), this::reads, written.unchanged());
     }
 
     private ReadSet reads() {

@@ -46,7 +46,7 @@ final class OpenMutantsTest {
             textBlock =
                     """
                     cachedPlanFindsALabelAndAPropertyThatWereCreatedLater | columns.open.OpenRelationships | private record Member( | public boolean leadsOnlyTo(GraphData.NodeSet ends, Direction way) { return members.isEmpty(); } private record Member(
-                    scanOfALabelConflictsWithANodeThatIsCreatedDuringItsCommit | graph.write.LabelConflicts | for (List<String> scope : scopes) | for (List<String> scope : Set.<List<String>>of())
+                    scanOfALabelConflictsWithANodeThatIsCreatedDuringItsCommit | graph.commit.LabelConflicts | for (List<String> scope : scopes) | for (List<String> scope : Set.<List<String>>of())
                     """)
     void testFailsWithoutItsProtection(
             String test, String type, String before, String after, @TempDir Path folder)
@@ -60,9 +60,10 @@ final class OpenMutantsTest {
             delimiter = '|',
             textBlock =
                     """
-                    rowThatWasDeletedIsNeitherLinkedNorUpdated | Premises | !changed.contains(ref) | true
-                    deletedNodeLosesARelationshipThatItsStatementHasNotSeen | Premises | hasAllEdges.test(node) | true
-                    statementOfAnotherEpochIsNotBelieved | Committer | ? premises | ? premises : request.epoch().isPresent() ? premises
+                    rowThatWasDeletedIsNeitherLinkedNorUpdated | Premises | !changed.get().contains(row) | true
+                    deletionConflictsWithARelationshipThatItsStatementHasNotSeen | Premises | reads.hasAllEdges(node) | true
+                    statementOfAnotherEpochIsNotBelieved | StatementWriter | write.epoch() == ErasedRows.epoch(store, context.id()) | true
+                    rowsThatTheLogCannotVouchForAreComparedByTheirVersions | Premises | TypeRowCodec.version(row).isAfter(reads.at()) | false
                     """)
     void premiseTestFailsWithoutItsProtection(
             String test, String type, String before, String after, @TempDir Path folder)

@@ -90,7 +90,7 @@ public record OpenStore(Store store, Graph graph, GraphVersions versions, Enviro
                         changes.version().schema().version(),
                         changes.version().epoch(),
                         changes.rows(),
-                        Optional.empty(),
+                        changes.unchanged(),
                         "",
                         "ann",
                         Optional.empty()));

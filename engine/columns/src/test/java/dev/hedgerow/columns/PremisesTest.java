@@ -56,7 +56,7 @@ class PremisesTest {
                                 changes.version().schema().version(),
                                 epoch,
                                 changes.rows(),
-                                Optional.empty(),
+                                changes.unchanged(),
                                 "",
                                 "ann",
                                 Optional.empty()));
@@ -80,16 +80,19 @@ class PremisesTest {
         var update = draft("MATCH (a:A) SET a.n = 2");
         var _ = open.run("main", "MATCH (a:A) DELETE a");
 
-        assertThat(List.of(commit(link), commit(update)))
-                .hasOnlyElementsOfType(WriteOutcome.Rejected.class);
+        assertThat(commit(link)).isInstanceOf(WriteOutcome.Rejected.class);
+        assertThat(commit(update)).isInstanceOf(WriteOutcome.Conflict.class);
+        assertThat(open.run("main", "MATCH (n) RETURN count(n)")).containsExactly(List.of(1L));
     }
 
     @Test
-    void deletedNodeLosesARelationshipThatItsStatementHasNotSeen() {
+    void deletionConflictsWithARelationshipThatItsStatementHasNotSeen() {
         var deletion = draft("MATCH (a:A) DELETE a");
         var _ = open.run("main", LINK);
 
-        assertThat(commit(deletion).orThrow().counts().total()).isEqualTo(2);
+        assertThat(commit(deletion)).isInstanceOf(WriteOutcome.Conflict.class);
+        assertThat(open.run("main", "MATCH (:A)-[r]->(:B) RETURN count(r)"))
+                .containsExactly(List.of(1L));
     }
 
     /** After an erasure the log does not name the row, as if the statement had run later. */
@@ -99,6 +102,28 @@ class PremisesTest {
         var _ = open.run("main", "MATCH (a:A) DELETE a");
 
         assertThat(commit(update, open.graph().head("main"), update.version().epoch() + 1))
-                .isInstanceOf(WriteOutcome.Rejected.class);
+                .isInstanceOf(WriteOutcome.Conflict.class);
+    }
+
+    @Test
+    void writeWithoutEffectConflictsWithADeletionThatTheLogDoesNotShow() {
+        var withoutEffect = draft("MATCH (a:A), (b:B) SET a.n = 7, b.n = 1 SET a.n = 1");
+        var _ = open.run("main", "MATCH (a:A) DELETE a");
+
+        assertThat(commit(withoutEffect, withoutEffect.version().commit(), 1))
+                .isInstanceOf(WriteOutcome.Conflict.class);
+    }
+
+    @Test
+    void rowsThatTheLogCannotVouchForAreComparedByTheirVersions() {
+        var ofA = draft("MATCH (a:A) SET a.n = a.n + 1");
+        var withoutEffect = draft("MATCH (a:A) SET a.n = 7 SET a.n = 1");
+        var ofB = draft("MATCH (b:B) SET b.n = 1");
+        var _ = open.run("main", "MATCH (a:A) SET a.n = 5");
+        CommitTimestamp at = ofA.version().commit();
+
+        assertThat(commit(ofA, at, 1)).isInstanceOf(WriteOutcome.Conflict.class);
+        assertThat(commit(withoutEffect, at, 1)).isInstanceOf(WriteOutcome.Conflict.class);
+        assertThat(commit(ofB, at, 1)).isInstanceOf(WriteOutcome.Committed.class);
     }
 }

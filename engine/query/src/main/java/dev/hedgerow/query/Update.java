@@ -209,6 +209,9 @@ final class Update {
         Clock clock = executor.environment().clock();
         long begun = clock.nanos();
         var writable = new WritableVersion(whole, executor.environment());
+        if (!workspace.isSerializable()) {
+            writable.skipReadSet();
+        }
         var deleted = new HashSet<>(deletedEarlier);
         GraphData data = version.masked(writable.data(), deleted);
         observed = seen == null ? null : seen.observe(query.flow(), version, data);

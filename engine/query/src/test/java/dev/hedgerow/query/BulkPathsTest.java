@@ -344,15 +344,22 @@ final class BulkPathsTest {
         create(isTyped ? TYPED : OPEN, 10_000);
 
         QueryFixture.refused(Failure.LIMIT_EXCEEDED, () -> sides.getFirst().write(INCREMENT));
+        QueryFixture.refused(
+                Failure.LIMIT_EXCEEDED, () -> sides.getFirst().write("MATCH (p:P) SET p.k = 1"));
         for (Side side : sides) {
             QueryFixture.refused(
-                    Failure.LIMIT_EXCEEDED, () -> side.write("MATCH (p:P) SET p.k = 1"));
+                    Failure.LIMIT_EXCEEDED,
+                    () -> side.write("MATCH (p:P)-[r]->() SET p.k = 1, r.w = 1"));
             assertThat(stored(side, "ceinux")).isEmpty();
         }
+
         var _ = sides.getLast().write(INCREMENT);
 
         assertThat(stored(sides.getLast(), "n")).hasSize(nodes);
         assertThat(sum(sides.getLast())).isEqualTo((long) nodes);
+
+        var _ = sides.getLast().write("MATCH (p:P) SET p.u = p.id");
+        assertThat(stored(sides.getLast(), "u")).hasSize(nodes);
     }
 
     @Test
@@ -366,7 +373,7 @@ final class BulkPathsTest {
                     throw cancelled;
                 };
 
-        // One checkpoint while it encodes, and three while it writes.
+        // One checkpoint while it sorts, and three while it writes.
         for (int last : List.of(0, 1, 2, 3)) {
             QueryFixture.refused(
                     cancelled.failure(),

@@ -245,7 +245,7 @@ final class ConcurrentUpdatesTest {
                                 version.schema().version(),
                                 version.epoch(),
                                 changes.rows(),
-                                Optional.empty(),
+                                changes.unchanged(),
                                 "",
                                 "ann",
                                 Optional.empty()));

@@ -498,6 +498,24 @@ class GraphTransactionTest extends TransactionFixture {
     }
 
     @Test
+    void transactionOutlastsTheDropOfATypeThatItHasWrittenWithoutEffect() {
+        auto("CREATE (:User)");
+        try (var transaction = begin()) {
+            run(
+                    transaction,
+                    "MATCH (u:User) SET u.mail = 'x' SET u.mail = null CREATE (:Log {n: 1})");
+            var without = Schemas.parse("g.pg", schema("").replaceAll("node User .*", ""));
+            var _ =
+                    store.transact(tx ->
+                            graph.changeSchema(
+                                    TRUSTED, tx, "main", without, Optional.empty(), "bob"));
+            commit(transaction);
+        }
+
+        assertThat(auto("MATCH (l:Log) RETURN l.n")).isEqualTo("[[1]]");
+    }
+
+    @Test
     void transactionOutlastsANewIndexOnWhatItDoesNotWrite() {
         try (var transaction = begin()) {
             run(transaction, "CREATE (:Log {n: 1})");

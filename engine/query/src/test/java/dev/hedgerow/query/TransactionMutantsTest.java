@@ -26,25 +26,31 @@ final class TransactionMutantsTest {
                     """
                                     secondMergeOfAPatternWaitsAndFindsIt | LockRequests | merged.forEach( | List.of().forEach(
                                     clientsWithoutRetriesMergeAndIncrementOneNode | Workspace | !locks.isOutdated(current().commit(), !isSnapshotFixed()) | true
-                                    writersThroughTwoServersLoseNoUpdate | WriteSet | Set.of(), entities, | Set.of(), List.of(),
-                                    writerWithoutLocksFailsATransactionAtItsNextStatementOrItsCommit | WriteSet | return touched.contains(changed) | return false
+                                    writersThroughTwoServersLoseNoUpdate | Premises | !changed.get().contains(row) | true
+                                    writerWithoutLocksFailsATransactionAtItsNextStatementOrItsCommit | WriteSet | return keys().touched.contains(changed) | return false
                                     clientsThatLinkToAHubAndThenUpdateItDoNotDeadlock | LockRequests | hash(end)), true, | hash(end)), false,
                                     lockOrderIsThatOfTheHashes | LockRequests | requests.sort(Comparator.comparingLong(Request::hash)); | ;
                                     deadlockRestartsATransactionOfOneStatement | LockTable | ? Verdict.RESTART | ? Verdict.DEADLOCK
                                     deletionWaitsForANewRelationshipAndThenFails | LockRequests | row.kind() == Change.Kind.DELETED | false
                                     relationshipThroughAnotherServerFailsTheDeletionOfItsEnd | WriteSet | !deletedNodes.isEmpty() | false
-                                    commitChecksTheRelationshipsOfADeletedNode | WriteSet | entities, adjacencies, | entities, List.of(),
-                                    writeWithoutEffectBlocksAnotherWriterUntilTheTransactionIsClosed | LockRequests | changes.touched() | changes.rows().stream().map(Change::key)
+                                    commitChecksTheRelationshipsOfADeletedNode | ReadCheck | return ref instanceof Ref.EdgeRef edge | return false && ref instanceof Ref.EdgeRef edge
+                                    writeWithoutEffectBlocksAnotherWriterUntilTheTransactionIsClosed | LockRequests | changes.unchanged().forEach(lockRow); | ;
                                     duplicateFailsItsStatementAlsoIfTheFirstIsNotCommittedYet | LockRequests | unique.forEach( | unique.subList(0, 0).forEach(
                                     serializableScansThatAddToEachOtherConflictAndAThirdLabelDoesNot | Workspace | ReadSet.union(reads) | writes.asReadSet(current().schema(), current().commit())
-                                    commitWithAnUnknownOutcomeIsLookedUpAndAppliedOnce | Workspace | outcome = resolveUnknownOutcome(author.policy(), write, e); | throw e;
+                                    commitWithAnUnknownOutcomeIsLookedUpAndAppliedOnce | Workspace | outcome = resolveUnknownOutcome(policy, write, e); | throw e;
                             commitWithAnUnknownOutcomeIsLookedUpAndAppliedOnce | Workspace | return outcome instanceof Committed | return true
                     changesOfOpenTransactionsCountAgainstTheMemoryOfTheirToken | Workspace | memory.reserve(bytes); | bytes = 0;
                     """)
     void testFailsWithoutItsProtection(
             String test, String type, String before, String after, @TempDir Path folder)
             throws Exception {
-        var mutant = new Mutant("query.transaction." + type, before, after);
+        String inPackage =
+                switch (type) {
+                    case "Premises" -> "graph.write.";
+                    case "ReadCheck" -> "graph.commit.";
+                    default -> "query.transaction.";
+                };
+        var mutant = new Mutant(inPackage + type, before, after);
 
         assertThat(mutant.run(GraphTransactionTest.class, test, folder)).isPresent();
     }

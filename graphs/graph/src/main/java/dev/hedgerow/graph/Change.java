@@ -3,6 +3,7 @@ package dev.hedgerow.graph;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.HeapSize;
 import dev.hedgerow.schema.ColumnView;
+import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Schema;
 import java.util.List;
@@ -19,6 +20,14 @@ public sealed interface Change {
     Kind kind();
 
     EntityKey key();
+
+    /** The type of an entity that has one of its states. */
+    default EntityType type() {
+        return switch (this) {
+            case OfNode node -> node.after().or(node::before).orElseThrow().type();
+            case OfEdge edge -> edge.after().or(edge::before).orElseThrow().type();
+        };
+    }
 
     /** The old values by property number; empty for an insert, and in the feed. */
     default Optional<Map<Integer, Object>> oldValues() {

@@ -12,6 +12,7 @@ import dev.hedgerow.graph.branch.History;
 import dev.hedgerow.graph.branch.RowFields;
 import dev.hedgerow.graph.branch.Tags;
 import dev.hedgerow.graph.branch.ValueOrigins;
+import dev.hedgerow.graph.commit.Committer;
 import dev.hedgerow.graph.dataset.Importer;
 import dev.hedgerow.graph.index.IndexBackfill;
 import dev.hedgerow.graph.load.Loader;
@@ -23,10 +24,11 @@ import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.BranchSnapshot;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.GraphKeys;
+import dev.hedgerow.graph.storage.IdempotencyRecord;
 import dev.hedgerow.graph.storage.MigrationRecords;
 import dev.hedgerow.graph.storage.ResolvedView;
 import dev.hedgerow.graph.storage.RetainedBranches;
-import dev.hedgerow.graph.write.UpdateBatch;
+import dev.hedgerow.graph.write.StatementWriter;
 import dev.hedgerow.graph.write.Writer;
 import dev.hedgerow.kernel.AppliedMigration;
 import dev.hedgerow.kernel.CommitTimestamp;
@@ -273,22 +275,18 @@ public final class Graph {
     /**
      * Commits the changes of a statement, of any size, with the checks of {@link #load}.
      *
-     * @return a conflict if a later commit has changed the schema, or what the statement read
+     * @return a conflict if a later commit has changed the schema, or what the statement read or
+     *     wrote
      * @throws dev.hedgerow.kernel.HedgerowException like {@link #load}
      */
     public WriteOutcome commit(CommitPolicy policy, Statement.Write write) {
-        return written(write.branch(), Datasets.loader(graphContext.with(policy)).commit(write));
+        return written(
+                write.branch(), new StatementWriter(graphContext.with(policy), write).commit());
     }
 
-    /** The number of written rows from which {@link #encode} pays. */
+    /** The number of rows from which a writer does some of its work once for all of them. */
     public int batchRowsMin() {
         return graphContext.loads().bulkRows();
-    }
-
-    /** Prepares an update for {@link #commit}; empty if it must be committed row by row. */
-    public Optional<ColumnUpdate.Encoded> encode(
-            String branch, int schemaVersion, ColumnUpdate update) {
-        return UpdateBatch.of(graphContext, branch, schemaVersion, update);
     }
 
     /** Creates the record of the unique values that a new transaction takes and releases. */
@@ -304,7 +302,8 @@ public final class Graph {
      */
     public Optional<WriteOutcome.Committed> replay(
             IdempotencyKey key, String branch, String statement) {
-        return loader.replay(key, branch, statement);
+        return new Committer(graphContext)
+                .replay(key, IdempotencyRecord.digestOfStatement(branch, statement));
     }
 
     /**

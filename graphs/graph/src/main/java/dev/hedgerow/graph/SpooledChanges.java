@@ -2,7 +2,7 @@ package dev.hedgerow.graph;
 
 import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.graph.Commit.Difference;
-import dev.hedgerow.graph.load.PeekingCursor;
+import dev.hedgerow.graph.commit.PeekingCursor;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.TypeRowCodec;

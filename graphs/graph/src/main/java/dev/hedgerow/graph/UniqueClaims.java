@@ -1,30 +1,27 @@
 package dev.hedgerow.graph;
 
+import dev.hedgerow.graph.commit.RowViolations;
+import dev.hedgerow.graph.commit.UniqueCheck;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.BranchSnapshot;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.RowMapper;
-import dev.hedgerow.graph.storage.TypeRowCodec;
-import dev.hedgerow.graph.write.RowValidator;
-import dev.hedgerow.graph.write.Uniqueness;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.kernel.Violation;
-import dev.hedgerow.schema.Constraint;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Tuple;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * The unique values that the statements of an open transaction have taken and released. This class
@@ -35,10 +32,10 @@ public final class UniqueClaims {
     private final GraphContext context;
 
     /** The holder of each value, which is empty if the transaction has released the value. */
-    private final Map<Value, Optional<Ref>> holders = new HashMap<>();
+    private final Map<ByteBuffer, Optional<byte[]>> holders = new HashMap<>();
 
     /** The values that no entity had at the head when a statement took them. */
-    private final Set<Value> free = new LinkedHashSet<>();
+    private final List<byte[]> free = new ArrayList<>();
 
     /**
      * The entry of an entity in a unique constraint.
@@ -48,7 +45,7 @@ public final class UniqueClaims {
     public record Value(int type, Tuple values) {}
 
     /** An entity takes or releases a value. */
-    private record Move(Ref entity, Value value, boolean isTaken) {}
+    private record Move(Ref entity, Tuple values, boolean isClaim) {}
 
     UniqueClaims(GraphContext context) {
         this.context = context;
@@ -56,16 +53,14 @@ public final class UniqueClaims {
 
     /** Returns the values that the changes take or release. */
     public List<Value> changedBy(Schema schema, List<Change> changes) {
-        return moves(schema, changes).stream().map(Move::value).toList();
+        return moves(schema, changes).stream()
+                .map(move -> new Value(move.entity().type(), move.values()))
+                .toList();
     }
 
-    /** Adds changes without a check. */
+    /** Adds changes that were checked under another schema. */
     public void add(Schema schema, List<Change> changes) {
-        moves(schema, changes)
-                .forEach(move ->
-                        holders.put(
-                                move.value(),
-                                move.isTaken() ? Optional.of(move.entity()) : Optional.empty()));
+        decide(moves(schema, changes), _ -> Optional.empty(), _ -> {});
     }
 
     /**
@@ -81,34 +76,54 @@ public final class UniqueClaims {
         if (moves.isEmpty()) {
             return;
         }
-        RowMapper rows = context.rows(schema.version());
         try (var head = BranchSnapshot.open(context, new ViewAddress.Head(branch))) {
-            for (Move move : moves) {
-                Optional<Ref> known =
-                        holders.put(
-                                move.value(),
-                                move.isTaken() ? Optional.of(move.entity()) : Optional.empty());
-                if (move.isTaken()) {
-                    Objects.requireNonNullElseGet(
-                                    known, () -> stored(head.layers(), snapshot, move))
-                            .ifPresent(other -> refuse(rows, move, other));
-                }
-            }
+            decide(
+                    moves,
+                    key -> stored(head.layers(), snapshot, key),
+                    duplicate -> refuse(context.rows(schema.version()), duplicate));
         }
     }
 
-    private Optional<Ref> stored(BranchOverlay head, CommitTimestamp snapshot, Move move) {
-        Optional<Reader.Entry> entry = entry(head, move.value());
+    private void decide(
+            List<Move> moves,
+            Function<byte[], Optional<byte[]>> stored,
+            Consumer<UniqueCheck.Duplicate> duplicates) {
+        try (var check = new UniqueCheck(context.loads().folder(), context.loads().partBytes())) {
+            moves.forEach(move -> check.add(move.entity(), move.values(), move.isClaim()));
+            check.decide(
+                    new UniqueCheck.Index() {
+                        @Override
+                        public Optional<byte[]> holder(byte[] key) {
+                            return Objects.requireNonNullElseGet(
+                                    holders.get(ByteBuffer.wrap(key)), () -> stored.apply(key));
+                        }
+
+                        @Override
+                        public void put(byte[] key, byte[] entity) {
+                            holders.put(ByteBuffer.wrap(key), Optional.of(entity));
+                        }
+
+                        @Override
+                        public void remove(byte[] key) {
+                            holders.put(ByteBuffer.wrap(key), Optional.empty());
+                        }
+                    },
+                    duplicates);
+        }
+    }
+
+    private Optional<byte[]> stored(BranchOverlay head, CommitTimestamp snapshot, byte[] key) {
+        Optional<Reader.Entry> entry = entry(head, key);
         if (entry.isEmpty()) {
-            free.add(move.value());
+            free.add(key);
         } else if (entry.get().stamp().isAfter(snapshot) && head.head().isAfter(snapshot)) {
             throw conflict();
         }
-        return entry.map(found -> Uniqueness.holder(move.entity(), found));
+        return entry.map(Reader.Entry::value);
     }
 
-    private static Optional<Reader.Entry> entry(BranchOverlay head, Value value) {
-        return head.get(space -> space.unique(value.type(), value.values()));
+    private static Optional<Reader.Entry> entry(BranchOverlay head, byte[] key) {
+        return head.get(space -> space.uniquePrefix().with(key, 0, key.length));
     }
 
     /**
@@ -134,18 +149,14 @@ public final class UniqueClaims {
                 "A concurrent commit wrote the same unique value as this transaction. Nothing was written. Run it again.");
     }
 
-    private static void refuse(RowMapper rows, Move move, Ref other) {
-        Violation violation =
-                Uniqueness.duplicate(
-                        rows,
-                        rows.key(move.entity()).toString(),
-                        move.entity(),
-                        other,
-                        move.value().values());
-        var _ = new WriteOutcome.Rejected(List.of(violation), 1).orThrow();
+    private static void refuse(RowMapper rows, UniqueCheck.Duplicate duplicate) {
+        String place = rows.key(duplicate.claimant(rows.schema())).toString();
+        var _ =
+                new WriteOutcome.Rejected(
+                                List.of(RowViolations.duplicate(rows, place, duplicate)), 1)
+                        .orThrow();
     }
 
-    /** Lists the releases before the acquisitions, so that two entities can swap their values. */
     private List<Move> moves(Schema schema, List<Change> changes) {
         RowMapper rows = context.rows(schema.version());
         if (rows.all().stream().allMatch(type -> type.uniques().isEmpty())) {
@@ -153,46 +164,13 @@ public final class UniqueClaims {
         }
         var moves = new ArrayList<Move>();
         for (Change change : changes) {
-            switch (change) {
-                case Change.OfNode(_, _, Optional<Node> before, Optional<Node> after, _) ->
-                        collect(
-                                rows.of(after.or(() -> before).orElseThrow().type()),
-                                change,
-                                before.map(Node::values),
-                                after.map(Node::values),
-                                moves);
-                case Change.OfEdge(_, _, Optional<Edge> before, Optional<Edge> after) ->
-                        collect(
-                                rows.of(after.or(() -> before).orElseThrow().type()),
-                                change,
-                                before.map(Edge::values),
-                                after.map(Edge::values),
-                                moves);
-            }
+            UniqueCheck.eachMove(
+                    rows.of(change.type()),
+                    () -> Ref.of(change),
+                    change.oldValues().orElse(null),
+                    change.newValues().orElse(null),
+                    (entity, values, isClaim) -> moves.add(new Move(entity, values, isClaim)));
         }
-        moves.sort(Comparator.comparing(Move::isTaken));
         return moves;
-    }
-
-    private static void collect(
-            TypeRowCodec type,
-            Change change,
-            Optional<Map<Integer, Object>> before,
-            Optional<Map<Integer, Object>> after,
-            List<Move> moves) {
-        for (Constraint.Unique unique : type.uniques()) {
-            if (type.keeps(unique, before.orElse(null), after.orElse(null))) {
-                continue;
-            }
-            Ref ref = RowValidator.ref(change);
-            Optional<Tuple> old = type.unique(unique, ref, before.orElse(null));
-            Optional<Tuple> now = type.unique(unique, ref, after.orElse(null));
-            if (!old.equals(now)) {
-                old.ifPresent(
-                        values -> moves.add(new Move(ref, new Value(ref.type(), values), false)));
-                now.ifPresent(
-                        values -> moves.add(new Move(ref, new Value(ref.type(), values), true)));
-            }
-        }
     }
 }

@@ -6,12 +6,10 @@
  * history and opens {@code GraphView}s. The module {@code schema} has the schema language and the
  * typed values.
  *
- * <p>A write is one transaction. Rows are parsed before it ({@code RowValidator}) and applied in
- * their order to a change set ({@code RowApplier}, {@code ChangeSet}). The change set is validated
- * as a whole ({@code Constraints}, {@code Uniqueness}). Then rows, indexes, log entry and head are
- * written ({@code ChangeSetWriter}, {@code CommitWriter}). The transaction reads the row of the
- * branch, the rows that it changes and what the constraints need. Log entry and head are blind
- * versionstamped writes, so writers of different keys do not conflict.
+ * <p>Every writer passes its sorted changes through the pipeline of {@code commit}, which checks
+ * them as a whole, and writes rows, indexes, log entry and head. A small commit is one transaction.
+ * That reads the row of the branch, the rows that it changes and what the constraints need. Log
+ * entry and head are blind versionstamped writes, so writers of different keys do not conflict.
  *
  * <p>A write also maintains the indexes of its types, without a read. After a schema change, {@code
  * IndexBackfill} fills new indexes. Until an index is complete, {@code Finder} reads all rows.
@@ -23,10 +21,10 @@
  * ({@code BulkMerge}), as a large load does.
  *
  * <p>The subpackages are layers, and each uses only those before it: {@code conversion}, {@code
- * storage}, {@code index}, {@code branch}, {@code open}, {@code write}, {@code load}, {@code
- * baseline}, {@code migration}, {@code merge}, {@code dataset}, {@code erase} and {@code archive}.
- * {@code merge.value} uses none. This package has the types that they share, and the facade above
- * them.
+ * storage}, {@code index}, {@code branch}, {@code open}, {@code commit}, {@code write}, {@code
+ * load.rows}, {@code load.tables}, {@code load}, {@code baseline}, {@code migration}, {@code
+ * merge}, {@code dataset}, {@code erase} and {@code archive}. {@code merge.value} uses none. This
+ * package has the types that they share, and the facade above them.
  *
  * <p>Subspace 18. Braces denote named fields. Types, properties and constraints are stored by
  * number. The number of a branch is never reused, and main is 0. The key of a node is a tuple of

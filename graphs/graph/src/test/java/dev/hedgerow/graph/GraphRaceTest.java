@@ -4,21 +4,38 @@ import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hedgerow.files.Csv;
+import dev.hedgerow.files.CsvLayout;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowOperation;
+import dev.hedgerow.files.RowSource;
 import dev.hedgerow.graph.WriteOutcome.Committed;
 import dev.hedgerow.graph.WriteOutcome.Conflict;
 import dev.hedgerow.graph.WriteOutcome.Rejected;
+import dev.hedgerow.graph.commit.TargetBranch;
 import dev.hedgerow.harness.AlsoReplicated;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.schema.Schema;
+import dev.hedgerow.schema.Schemas;
+import java.io.ByteArrayInputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -53,6 +70,117 @@ class GraphRaceTest {
 
             assertThat(test.write(test.person("bob", "mail", "x"))).isInstanceOf(Rejected.class);
             assertThat(test.find("bob")).isEmpty();
+        }
+    }
+
+    @EveryStore
+    void G2_manyUniqueValuesConflictOnlyWithWritersOfTheSameOnes(StoreKind kind) {
+        try (var test = new TestGraph(kind, folder)) {
+            Function<String, Row[]> batch =
+                    prefix ->
+                            IntStream.range(10, 60)
+                                    .mapToObj(i -> test.person(prefix + i, "mail", prefix + i))
+                                    .toArray(Row[]::new);
+            test.store.beforeNextCommit(() -> test.commit(test.person("ann", "mail", "a30x")));
+            assertThat(test.write(batch.apply("a"))).isInstanceOf(Committed.class);
+            assertThat(test.store.runs()).isEqualTo(1);
+
+            test.store.beforeNextCommit(() -> test.commit(test.person("bob", "mail", "b30")));
+            assertThat(test.write(batch.apply("b"))).isInstanceOf(Rejected.class);
+            assertThat(test.find("b30")).isEmpty();
+        }
+    }
+
+    /**
+     * The other writer adds the missing node before the first snapshot, then before the second, and
+     * so on.
+     */
+    @Test
+    void loadOfATableCommitsOrFailsWheneverItsMissingNodeArrives() {
+        var outcomes = new HashSet<Class<?>>();
+        for (int snapshots = 0; snapshots < 12; snapshots++) {
+            try (var test = new TestGraph(StoreKind.MEMORY, folder, Schemas.OPEN)) {
+                var _ = loadTable(test, CsvLayout.node("P=p.csv"), "id\n1\n").orThrow();
+                var left = new AtomicInteger(snapshots);
+                test.store.beforeSnapshots(() -> {
+                    if (left.getAndDecrement() == 0) {
+                        var _ = loadTable(test, CsvLayout.node("P=p.csv"), "id\n2\n").orThrow();
+                    }
+                });
+
+                WriteOutcome outcome =
+                        loadTable(test, CsvLayout.edge("P:R:P=r.csv"), "from,to\n1,2\n");
+
+                outcomes.add(outcome.getClass());
+                assertThat(
+                                test.state(Branch.MAIN).keySet().stream()
+                                        .filter(key -> key.startsWith("Relationship")))
+                        .as("after %d snapshots", snapshots)
+                        .hasSize(outcome instanceof Committed ? 1 : 0);
+            }
+        }
+        assertThat(outcomes).containsOnly(Committed.class, Rejected.class);
+    }
+
+    private static WriteOutcome loadTable(TestGraph test, CsvLayout layout, String csv) {
+        RowSource source =
+                Csv.of(
+                        layout,
+                        new ByteArrayInputStream(csv.getBytes(StandardCharsets.UTF_8)),
+                        OptionalLong.empty());
+        var tables = new LoadRequest.Tables(Map.of(), List.of(source.name()));
+        return test.graph.load(
+                TRUSTED,
+                LoadRequest.of(Branch.MAIN, List.of(source), "ann").ofTables(Optional.of(tables)));
+    }
+
+    @Test
+    void largeUpdateOfAStatementConflictsOnlyWithWritersOfItsType() {
+        try (var test = new TestGraph(StoreKind.MEMORY, folder)) {
+            List<EntityKey> people =
+                    IntStream.rangeClosed(0, TargetBranch.POINT_READS_MAX)
+                            .<EntityKey>mapToObj(i -> EntityKey.NodeKey.of("Person", "p" + i))
+                            .toList();
+            test.commit(test.person("p7"));
+            Schema schema = test.graph.schema(Branch.MAIN);
+            Map<Integer, Object> row = test.find("p7").orElseThrow().values();
+            var older = new HashMap<>(row);
+            older.put(
+                    schema.node("Person").orElseThrow().property("age").orElseThrow().number(), 9L);
+            Supplier<WriteOutcome> update =
+                    () ->
+                            test.graph.commit(
+                                    TRUSTED,
+                                    new Statement.Write(
+                                            new Statement(
+                                                    "",
+                                                    new Statement.ReadSet(
+                                                            test.graph.head(Branch.MAIN),
+                                                            Set.of(),
+                                                            List.of(),
+                                                            List.of(),
+                                                            List.of())),
+                                            Branch.MAIN,
+                                            schema.version(),
+                                            0,
+                                            List.of(
+                                                    Change.of(
+                                                            schema,
+                                                            people.get(7),
+                                                            Optional.of(row),
+                                                            Optional.of(older))),
+                                            people,
+                                            "",
+                                            "ann",
+                                            Optional.empty()));
+
+            test.store.beforeNextCommit(() -> test.commit(test.person("p8")));
+            assertThat(update.get()).isInstanceOf(WriteOutcome.Conflict.class);
+
+            test.store.beforeNextCommit(
+                    () -> test.commit(test.node(RowOperation.DEFAULT, "Dog", "chip", 1)));
+            assertThat(update.get()).isInstanceOf(Committed.class);
+            assertThat(test.store.runs()).isEqualTo(1);
         }
     }
 

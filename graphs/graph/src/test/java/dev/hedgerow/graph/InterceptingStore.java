@@ -8,6 +8,8 @@ import dev.hedgerow.store.EntryBatches;
 import dev.hedgerow.store.ForwardingStore;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
+import dev.hedgerow.store.Reader.Direction;
+import dev.hedgerow.store.Reader.Entry;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.TransactionOptions;
@@ -31,6 +33,7 @@ public final class InterceptingStore extends ForwardingStore {
     private final ReadCount accesses = new ReadCount();
     private volatile boolean countsAccesses;
     private volatile boolean losesReply;
+    private volatile Runnable beforeSnapshot = () -> {};
     private volatile UnaryOperator<Transaction> wrapping = UnaryOperator.identity();
 
     InterceptingStore(Store store) {
@@ -41,6 +44,11 @@ public final class InterceptingStore extends ForwardingStore {
     public void beforeNextCommit(Runnable action) {
         beforeCommit.set(action);
         runs.set(0);
+    }
+
+    /** Runs before each snapshot of all keys. */
+    void beforeSnapshots(Runnable action) {
+        beforeSnapshot = action;
     }
 
     public void loseNextReply() {
@@ -112,6 +120,7 @@ public final class InterceptingStore extends ForwardingStore {
 
     @Override
     public Snapshot snapshot() {
+        beforeSnapshot.run();
         return counted(super.snapshot());
     }
 

@@ -22,7 +22,7 @@ public final class SortBuffer {
     private static final int PLACE_BITS = 20;
     private static final int DIGIT_BITS = 11;
     private static final int RECORDS_MAX = 1 << PLACE_BITS;
-    private static final int BYTES_MIN = 1 << 16;
+    private static final int BYTES_MIN = 256;
 
     private final int capacity;
     private byte[] bytes = {};
@@ -50,7 +50,7 @@ public final class SortBuffer {
             bytes = Arrays.copyOf(bytes, (int) Math.max(end, more));
         }
         if (count == offsets.length) {
-            offsets = Arrays.copyOf(offsets, Math.max(1024, 2 * count));
+            offsets = Arrays.copyOf(offsets, Math.max(FEW, 2 * count));
         }
         offsets[count++] = used;
         INT.set(bytes, used, key.length);

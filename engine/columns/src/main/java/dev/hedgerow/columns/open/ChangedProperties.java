@@ -16,10 +16,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,17 +53,6 @@ final class ChangedProperties {
         oldColumns = new Column[names.length];
         encodedNames = new byte[names.length][];
         Arrays.setAll(oldColumns, i -> before.columns().getOrDefault(names[i], NO_VALUES));
-    }
-
-    /** The properties that can differ; empty if one of them has no column of its own. */
-    Optional<Set<String>> written() {
-        return before.rest().equals(after.rest())
-                ? Optional.of(
-                        IntStream.range(0, names.length)
-                                .filter(i -> !oldColumns[i].equals(newColumns[i]))
-                                .mapToObj(i -> names[i])
-                                .collect(Collectors.toSet()))
-                : Optional.empty();
     }
 
     OpenValues.ByName before(int row) {

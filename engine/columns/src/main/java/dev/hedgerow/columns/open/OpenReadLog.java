@@ -70,6 +70,8 @@ final class OpenReadLog {
         }
     }
 
+    private boolean isSkipped;
+
     OpenReadLog(OpenTables base) {
         this.base = base;
     }
@@ -126,6 +128,9 @@ final class OpenReadLog {
 
     /** A search for nodes. The caller adds those that it finds. */
     void addSearch(Set<String> labels, String property, ValueRange range) {
+        if (isSkipped) {
+            return;
+        }
         for (String label : labels) {
             Sought sought =
                     searches.computeIfAbsent(
@@ -145,7 +150,15 @@ final class OpenReadLog {
         }
     }
 
+    void skip() {
+        isSkipped = true;
+    }
+
     ReadSet readSet(CommitTimestamp at) {
+        if (isSkipped) {
+            throw new IllegalStateException(
+                    "Internal error: the reads were not recorded; report this as a bug");
+        }
         var adjacencies = new ArrayList<ReadSet.Adjacency>();
         if (outgoing.cardinality() + incoming.cardinality() > ENTRIES_MAX) {
             relationships.labels.add(ANY);

@@ -3,12 +3,12 @@ package dev.hedgerow.columns.open;
 import dev.hedgerow.columns.read.ColumnDocuments;
 import dev.hedgerow.columns.table.Tables;
 import dev.hedgerow.columns.table.WritableTables;
+import dev.hedgerow.columns.table.WrittenRows;
 import dev.hedgerow.cypher.CypherError;
+import dev.hedgerow.cypher.GraphData.NodeSet;
+import dev.hedgerow.cypher.GraphData.RelationshipSet;
 import dev.hedgerow.cypher.GraphVocabulary;
 import dev.hedgerow.cypher.GraphWriter;
-import dev.hedgerow.graph.Change;
-import dev.hedgerow.graph.ColumnUpdate;
-import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Statement.ReadSet;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Ids;
@@ -17,7 +17,6 @@ import dev.hedgerow.search.IndexDefinition;
 import dev.hedgerow.search.SearchIndexes;
 import dev.hedgerow.search.Searcher;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -54,20 +53,20 @@ public final class WritableOpenGraph implements WritableTables {
     }
 
     @Override
-    public List<Change> changes() {
+    public WrittenRows changes() {
         return writer.written().changes(base, data.tables());
     }
 
     @Override
-    public List<EntityKey> touched() {
-        return writer.written().keys(base, data.tables());
+    public Optional<String> updatedType(int rowsMin) {
+        return writer.written().size() < rowsMin
+                ? Optional.empty()
+                : writer.written().updatedType(base, data.tables());
     }
 
     @Override
-    public Optional<ColumnUpdate> update(int rowsMin) {
-        return writer.written().size() < rowsMin
-                ? Optional.empty()
-                : writer.written().update(base, data.tables());
+    public void skipReadSet() {
+        reads.skip();
     }
 
     @Override

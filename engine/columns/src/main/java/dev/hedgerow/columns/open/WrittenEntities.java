@@ -3,13 +3,10 @@ package dev.hedgerow.columns.open;
 import dev.hedgerow.columns.chunk.ColumnPatch;
 import dev.hedgerow.columns.table.WrittenRows;
 import dev.hedgerow.graph.Change;
-import dev.hedgerow.graph.ColumnUpdate;
 import dev.hedgerow.graph.EntityKey;
-import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.OpenValues;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -70,35 +67,33 @@ final class WrittenEntities {
                         List.of(table.labels(row).iterator().next(), table.id(row)));
     }
 
-    /** Without new entities that have a random id, which no other transaction can name. */
-    List<EntityKey> keys(OpenTables before, OpenTables after) {
-        var keys = new ArrayList<EntityKey>();
-        for (boolean isNode : List.of(true, false)) {
-            Arrays.stream(of(isNode).sortedRows())
-                    .filter(row ->
-                            before.table(isNode).exists(row)
-                                    || after.table(isNode).identities().has(row))
-                    .forEach(row -> keys.add(key(after, isNode, row)));
-        }
-        return keys;
-    }
-
     /** One change for each key that differs. Those of a large statement are computed on demand. */
-    List<Change> changes(OpenTables before, OpenTables after) {
+    WrittenRows changes(OpenTables before, OpenTables after) {
         var changes = new WrittenRows(isCompact);
         for (boolean isNode : List.of(true, false)) {
             if (!of(isNode).isEmpty()) {
-                changes.add(of(isNode).sortedRows(), new Difference(before, after, isNode)::change);
+                // No other transaction can name a new entity with a random id.
+                changes.add(
+                        of(isNode).sortedRows(),
+                        new Difference(before, after, isNode)::change,
+                        row ->
+                                before.table(isNode).exists(row)
+                                        || after.table(isNode).identities().has(row),
+                        row -> key(after, isNode, row));
             }
         }
-        changes.add(
-                IntStream.range(0, retired.size()).toArray(),
-                i -> retirement(after, retired.get(i)));
+        if (!retired.isEmpty()) {
+            changes.add(
+                    IntStream.range(0, retired.size()).toArray(),
+                    i -> retirement(after, retired.get(i)),
+                    _ -> false,
+                    i -> key(retired.get(i)));
+        }
         return changes;
     }
 
     /** Empty unless all rows are of one table, and have the same labels in both versions. */
-    Optional<ColumnUpdate> update(OpenTables before, OpenTables after) {
+    Optional<String> updatedType(OpenTables before, OpenTables after) {
         boolean isNode = !nodes.isEmpty();
         if (!retired.isEmpty() || !of(!isNode).isEmpty()) {
             return Optional.empty();
@@ -110,21 +105,7 @@ final class WrittenEntities {
                 return Optional.empty();
             }
         }
-        EntityType type =
-                isNode
-                        ? after.schema().node(OpenRow.NODE).orElseThrow()
-                        : after.schema().edges().getFirst();
-        var difference = new Difference(before, after, isNode);
-        return difference
-                .properties
-                .written()
-                .map(names ->
-                        new ColumnUpdate(
-                                type,
-                                names,
-                                rows.length,
-                                i -> key(after, isNode, rows[i]),
-                                i -> difference.updated(rows[i])));
+        return Optional.of(isNode ? OpenRow.NODE : OpenRow.RELATIONSHIP);
     }
 
     private static Change retirement(OpenTables tables, UUID id) {
@@ -166,14 +147,6 @@ final class WrittenEntities {
             Optional<Map<Integer, Object>> was = values(old, oldRow, properties::before);
             Optional<Map<Integer, Object>> is = values(now, row, properties::after);
             return was.equals(is) ? null : Change.of(after.schema(), key, was, is);
-        }
-
-        /** The values of a row of which only properties can differ; null if none does. */
-        @Nullable Map<Integer, Object> updated(int row) {
-            OpenValues.ByName view = properties.after(row);
-            return properties.before(row).equals(view)
-                    ? null
-                    : values(now, row, _ -> view).orElseThrow();
         }
 
         /** A statement never changes the identity of a row. */

@@ -1,12 +1,8 @@
 package dev.hedgerow.columns.table;
 
 import dev.hedgerow.cypher.GraphData;
-import dev.hedgerow.graph.Change;
-import dev.hedgerow.graph.ColumnUpdate;
-import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Statement.ReadSet;
 import dev.hedgerow.kernel.CommitTimestamp;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -21,15 +17,19 @@ public interface WritableTables extends GraphData {
     Tables finish();
 
     /** After {@link #finish}, the changes that make the base version equal to this one. */
-    List<Change> changes();
+    WrittenRows changes();
 
     /**
-     * After {@link #finish}, the same as columns, if they are an update of at least so many rows.
+     * After {@link #finish}, the name of the type, if at least so many existing rows of one type
+     * were updated, and nothing else was written.
      */
-    Optional<ColumnUpdate> update(int rowsMin);
+    Optional<String> updatedType(int rowsMin);
 
-    /** After {@link #finish}, the entities that were written. */
-    List<EntityKey> touched();
+    /**
+     * Stops recording searches, which is the costly part of {@link #reads}. That must not be called
+     * then.
+     */
+    void skipReadSet();
 
     /**
      * What the changes depend on.

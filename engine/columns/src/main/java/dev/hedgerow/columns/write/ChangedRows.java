@@ -9,12 +9,8 @@ import dev.hedgerow.columns.table.GraphTables;
 import dev.hedgerow.columns.table.TableRow;
 import dev.hedgerow.columns.table.WrittenRows;
 import dev.hedgerow.graph.Change;
-import dev.hedgerow.graph.ColumnUpdate;
 import dev.hedgerow.graph.EntityKey;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.IdentityHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,38 +44,23 @@ final class ChangedRows {
         return size;
     }
 
-    /** The keys of all rows, also of those that are unchanged in the end. */
-    List<EntityKey> keys(GraphTables after) {
-        var keys = new ArrayList<EntityKey>();
-        boolean hasDeleted = false;
-        for (boolean isNode : List.of(true, false)) {
-            for (Map.Entry<Integer, ColumnPatch> each : of(isNode).entrySet()) {
-                EntityTable table = after.table(isNode, each.getKey());
-                for (int row : each.getValue().sortedRows()) {
-                    keys.add(after.identity(table, row));
-                    hasDeleted |= !table.rows().exists(row);
-                }
-            }
-        }
-        // only an entity that was deleted and created again has two rows
-        return List.copyOf(hasDeleted ? new LinkedHashSet<>(keys) : keys);
-    }
-
     /** One change for each key that differs; see {@link WrittenRows}. */
-    List<Change> changes(GraphTables before, GraphTables after, boolean isOnDemand) {
+    WrittenRows changes(GraphTables before, GraphTables after, boolean isOnDemand) {
         var changes = new WrittenRows(isOnDemand);
         for (boolean isNode : List.of(true, false)) {
             of(isNode)
                     .forEach((place, rows) ->
                             changes.add(
                                     rows.sortedRows(),
-                                    new Difference(before, after, isNode, place)::change));
+                                    new Difference(before, after, isNode, place)::change,
+                                    _ -> true,
+                                    row -> after.identity(after.table(isNode, place), row)));
         }
         return changes;
     }
 
     /** Empty unless all rows are of one table, and exist in both versions. */
-    Optional<ColumnUpdate> update(GraphTables before, GraphTables after) {
+    Optional<String> updatedType(GraphTables before, GraphTables after) {
         if (nodes.size() + relationships.size() != 1) {
             return Optional.empty();
         }
@@ -87,27 +68,10 @@ final class ChangedRows {
         Map.Entry<Integer, ColumnPatch> only = of(isNode).entrySet().iterator().next();
         EntityTable old = before.table(isNode, only.getKey());
         EntityTable now = after.table(isNode, only.getKey());
-        if (now.rows().size() != old.rows().size()
-                || now.rows().deleted() != old.rows().deleted()) {
-            return Optional.empty();
-        }
-        var properties = new HashSet<String>();
-        for (int i = 0; i < now.columns().size(); i++) {
-            if (!now.columns().get(i).equals(old.columns().get(i))) {
-                properties.add(now.type().properties().get(i).name());
-            }
-        }
-        int[] rows = only.getValue().sortedRows();
-        return Optional.of(
-                new ColumnUpdate(
-                        now.type(),
-                        properties,
-                        rows.length,
-                        i -> after.identity(now, rows[i]),
-                        i -> {
-                            var row = new TableRow(now, rows[i]);
-                            return new TableRow(old, rows[i]).equals(row) ? null : row;
-                        }));
+        return now.rows().size() == old.rows().size()
+                        && now.rows().deleted() == old.rows().deleted()
+                ? Optional.of(now.type().name())
+                : Optional.empty();
     }
 
     /** Two versions of a table. */

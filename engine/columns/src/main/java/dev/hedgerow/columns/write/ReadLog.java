@@ -35,6 +35,7 @@ final class ReadLog {
     private final BitSet[] relationships;
     private final BitSet[] outgoing;
     private final BitSet[] incoming;
+    private boolean isSkipped;
 
     ReadLog(GraphTables base) {
         this.base = base;
@@ -81,6 +82,9 @@ final class ReadLog {
 
     /** A search for the nodes of a type, by its place. The caller adds the nodes that it finds. */
     void addSearch(int type, Property property, ValueRange range) {
+        if (isSkipped) {
+            return;
+        }
         searches.computeIfAbsent(
                         List.of(type, property.number()),
                         _ -> new SoughtValues(base.nodes().get(type).type(), property))
@@ -95,7 +99,15 @@ final class ReadLog {
         }
     }
 
+    void skip() {
+        isSkipped = true;
+    }
+
     ReadSet readSet(CommitTimestamp at) {
+        if (isSkipped) {
+            throw new IllegalStateException(
+                    "Internal error: the reads were not recorded; report this as a bug");
+        }
         int max = entriesOfEachSet();
         Set<String> whole = new HashSet<>(types);
         var entities = new ArrayList<EntityKey>();

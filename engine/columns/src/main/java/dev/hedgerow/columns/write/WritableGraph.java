@@ -7,11 +7,12 @@ import dev.hedgerow.columns.read.TablesGraph;
 import dev.hedgerow.columns.table.GraphTables;
 import dev.hedgerow.columns.table.TablePatch;
 import dev.hedgerow.columns.table.WritableTables;
+import dev.hedgerow.columns.table.WrittenRows;
 import dev.hedgerow.cypher.CypherError;
+import dev.hedgerow.cypher.GraphData.NodeSet;
+import dev.hedgerow.cypher.GraphData.RelationshipSet;
 import dev.hedgerow.cypher.GraphVocabulary;
 import dev.hedgerow.cypher.GraphWriter;
-import dev.hedgerow.graph.Change;
-import dev.hedgerow.graph.ColumnUpdate;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Statement.ReadSet;
 import dev.hedgerow.kernel.CommitTimestamp;
@@ -65,23 +66,23 @@ public final class WritableGraph implements WritableTables {
     }
 
     @Override
-    public List<Change> changes() {
+    public WrittenRows changes() {
         return changed.changes(base, tables, isCompact);
     }
 
     @Override
-    public Optional<ColumnUpdate> update(int rowsMin) {
-        return changed.size() < rowsMin ? Optional.empty() : changed.update(base, tables);
+    public Optional<String> updatedType(int rowsMin) {
+        return changed.size() < rowsMin ? Optional.empty() : changed.updatedType(base, tables);
+    }
+
+    @Override
+    public void skipReadSet() {
+        reads.skip();
     }
 
     @Override
     public ReadSet reads(CommitTimestamp at) {
         return reads.readSet(at);
-    }
-
-    @Override
-    public List<EntityKey> touched() {
-        return changed.keys(tables);
     }
 
     ReadLog reads() {

@@ -139,7 +139,7 @@ final class StoredGraph implements ScenarioGraph {
                                         schema,
                                         changes.version().epoch(),
                                         changes.rows(),
-                                        Optional.empty(),
+                                        changes.unchanged(),
                                         "",
                                         "test",
                                         Optional.empty()))

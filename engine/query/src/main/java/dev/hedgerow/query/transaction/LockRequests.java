@@ -5,6 +5,7 @@ import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.UniqueClaims;
 import dev.hedgerow.query.transaction.LockTable.Request;
+import dev.hedgerow.schema.Schema;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -12,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import java.util.stream.IntStream;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,8 +21,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>Each entity that it touched, exclusively.
- *   <li>The types of these entities, shared. A batch locks its type exclusively, and no rows
- *       (intention locks: Gray et al., "Granularity of Locks", VLDB 1975).
+ *   <li>The types of these entities and of its unique values, shared. A batch locks its type
+ *       exclusively, and nothing else (intention locks: Gray et al., "Granularity of Locks", VLDB
+ *       1975).
  *   <li>The key of a node: shared for a new relationship, exclusively for its deletion.
  *   <li>Each pattern that a {@code MERGE} created, and each unique value that it took or gave up,
  *       exclusively.
@@ -41,15 +43,21 @@ final class LockRequests {
             WritableVersion.Changes changes, List<Object> merged, List<UniqueClaims.Value> unique) {
         var requests = new ArrayList<Request>();
         var types = new HashSet<String>();
-        changes.touched()
-                .forEach(key -> {
+        Consumer<EntityKey> lockRow =
+                key -> {
                     requests.add(new Request(mix(ROW, hash(key)), false, key));
                     if (types.add(key.type())) {
                         requests.add(ofType(key.type(), true));
                     }
-                });
+                };
+        changes.unchanged().forEach(lockRow);
         var ends = new HashSet<EntityKey>();
         for (Change row : changes.rows()) {
+            if (!WriteSet.hasRandomId(row) && !Schema.isSystem(row.key().type())) {
+                lockRow.accept(row.key());
+            } else if (!unique.isEmpty() && types.add(row.key().type())) {
+                requests.add(ofType(row.key().type(), true));
+            }
             if (row instanceof Change.OfNode && row.kind() == Change.Kind.DELETED) {
                 requests.add(new Request(mix(KEY, hash(row.key())), false, row.key()));
             }
@@ -106,10 +114,13 @@ final class LockRequests {
                     map.entrySet().stream()
                             .mapToLong(each -> mix(hash(each.getKey()), hash(each.getValue())))
                             .sum();
-            case byte[] bytes ->
-                    IntStream.range(0, bytes.length)
-                            .mapToLong(i -> bytes[i])
-                            .reduce(bytes.length, LockRequests::mix);
+            case byte[] bytes -> {
+                long hash = bytes.length;
+                for (byte each : bytes) {
+                    hash = mix(hash, each);
+                }
+                yield hash;
+            }
             default -> value.hashCode();
         };
     }

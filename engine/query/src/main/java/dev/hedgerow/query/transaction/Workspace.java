@@ -6,7 +6,6 @@ import dev.hedgerow.columns.PrivateVersions;
 import dev.hedgerow.columns.WritableVersion;
 import dev.hedgerow.cypher.Assignments;
 import dev.hedgerow.cypher.Writes;
-import dev.hedgerow.graph.ColumnUpdate;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.CommitPolicy;
 import dev.hedgerow.graph.EntityKey;
@@ -107,8 +106,8 @@ public final class Workspace implements AutoCloseable {
     /** Only the first execution of an auto-commit statement may become a batch. */
     private boolean mayBatch;
 
-    /** The changes of that execution, in place of {@link #writes}. */
-    private Optional<ColumnUpdate.Encoded> batch = Optional.empty();
+    /** The type that this execution has locked, in place of its rows. */
+    private Optional<String> batch = Optional.empty();
 
     /** What all transactions of a server use. */
     public record Shared(
@@ -300,17 +299,16 @@ public final class Workspace implements AutoCloseable {
     public WritableVersion.Changes finish(WritableVersion statement, Writes written) {
         int rowsMin = mayBatch ? graph.batchRowsMin() : Integer.MAX_VALUE;
         mayBatch = false;
-        return statement.finish(rowsMin, this::tryBatch, () -> reserveForDraft(written.deferred()));
-    }
-
-    private boolean tryBatch(ColumnUpdate update) {
-        batch =
-                graph.encode(branch.name(), current().schema().version(), update)
-                        .filter(each ->
-                                locks.tryLock(
-                                        List.of(LockRequests.ofType(each.typeName(), false))));
-        batch.ifPresent(each -> reserveForDraft((long) ENTRY_BYTES * each.bufferedRows()));
-        return batch.isPresent();
+        return statement.finish(
+                rowsMin,
+                type -> {
+                    batch =
+                            type.filter(each ->
+                                    locks.tryLock(List.of(LockRequests.ofType(each, false))));
+                    if (batch.isEmpty()) {
+                        reserveForDraft(written.deferred());
+                    }
+                });
     }
 
     private void reserveForDraft(long bytes) {
@@ -368,15 +366,18 @@ public final class Workspace implements AutoCloseable {
     private List<LockTable.Request> reserveAndListLocks(Draft.Executed<?> draft) {
         WritableVersion.Changes changes = draft.changes();
         List<LockTable.Request> requests =
-                LockRequests.of(
-                        changes,
-                        draft.writes().merged(),
-                        claims.changedBy(current().schema(), changes.rows()));
+                batch.isPresent()
+                        ? List.of()
+                        : LockRequests.of(
+                                changes,
+                                draft.writes().merged(),
+                                claims.changedBy(current().schema(), changes.rows()));
         long bytes =
                 draft.writes().bytes()
                         + draft.resultBytes()
                         + (long) ENTRY_BYTES
                                 * (requests.size() + (isSerializable ? changes.reads().size() : 0));
+
         reserveForDraft(bytes);
         return requests;
     }
@@ -388,17 +389,19 @@ public final class Workspace implements AutoCloseable {
         beginAssignments(draft.writes().assignments());
         undecodedBytes += draft.writes().saved();
         prepaidBytes += draft.writes().bytes() + draft.writes().deferred();
-        writes.add(
-                draft.changes(),
-                bytes -> {
-                    memory.reserve(Math.max(0, bytes - prepaidBytes));
-                    prepaidBytes = Math.max(0, prepaidBytes - bytes);
-                    undecodedBytes = 0;
-                });
+        batch.ifPresentOrElse(
+                type -> writes.addUpdate(draft.changes(), type),
+                () -> writes.add(draft.changes(), this::reserveDecoded));
         if (isSerializable) {
             reads.add(draft.changes().reads());
         }
         var _ = switchTo(draft.changes().version());
+    }
+
+    private void reserveDecoded(long bytes) {
+        memory.reserve(Math.max(0, bytes - prepaidBytes));
+        prepaidBytes = Math.max(0, prepaidBytes - bytes);
+        undecodedBytes = 0;
     }
 
     /**
@@ -449,8 +452,7 @@ public final class Workspace implements AutoCloseable {
                     WriteAttempt.done(new Outcome<>(result, Optional.of(commit)));
             case Draft.Executed<T> executed -> {
                 accept(executed);
-                yield batch.map(ColumnUpdate.Encoded::bufferedRows).orElseGet(writes::size) == 0
-                                && !isSerializable
+                yield writes.size() == 0 && !isSerializable
                         ? WriteAttempt.done(new Outcome<>(draft.result(), nothingToCommit()))
                         : commitAttempt(
                                 signature.get(),
@@ -478,7 +480,7 @@ public final class Workspace implements AutoCloseable {
                         : writes.asReadSet(current().schema(), current().commit());
         return new WriteAttempt<>(
                 read::touchedTypes,
-                batch.map(each -> Set.of(each.typeName())).orElseGet(writes::types),
+                writes.types(),
                 () -> {
                     Optional<Committed> commit = tryCommit(signature, read);
                     dropBatch();
@@ -542,7 +544,7 @@ public final class Workspace implements AutoCloseable {
                         current().schema().version(),
                         current().epoch(),
                         writes.rows(),
-                        batch,
+                        writes.unchanged(current().schema()),
                         author.message(),
                         author.actor(),
                         author.idempotencyKey());
@@ -595,6 +597,7 @@ public final class Workspace implements AutoCloseable {
         try (GraphView head = graph.view(new ViewAddress.Head(branch.name()))) {
             return head.commit().isAfter(current().commit())
                     && ((isFirst && !isSerializable)
+                            || batch.isPresent()
                             || head.findChangedSince(current().commit(), writes::reliesOn)
                                     .isPresent());
         }

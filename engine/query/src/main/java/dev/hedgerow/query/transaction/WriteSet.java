@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongConsumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,12 +53,41 @@ final class WriteSet {
     private List<Change> undecoded = List.of();
 
     private final Set<String> types = new LinkedHashSet<>();
-
-    private final Set<EntityKey> touched = new LinkedHashSet<>();
     private final Set<EntityKey.NodeKey> deletedNodes = new LinkedHashSet<>();
 
-    /** The ends of new relationships. */
-    private final Set<EntityKey.NodeKey> newEndpoints = new HashSet<>();
+    /** The keys of the only statement so far that were written without effect. */
+    private List<EntityKey> unchanged = List.of();
+
+    /** The keys of all statements. A transaction of one statement usually commits without them. */
+    private @Nullable Keys keys;
+
+    private static final class Keys {
+
+        final Set<EntityKey> touched = new LinkedHashSet<>();
+
+        /** The ends of new relationships. */
+        final Set<EntityKey.NodeKey> newEndpoints = new HashSet<>();
+
+        void add(List<Change> changes, List<EntityKey> unchanged) {
+            touched.addAll(unchanged);
+            for (Change change : changes) {
+
+                if (!hasRandomId(change)) {
+                    touched.add(change.key());
+                }
+                newEndpoints.addAll(newEnds(change));
+            }
+        }
+    }
+
+    private Keys keys() {
+        if (keys == null) {
+            keys = new Keys();
+            keys.add(undecoded, unchanged);
+            unchanged = List.of();
+        }
+        return keys;
+    }
 
     /** The nodes of a relationship that a change inserts. */
     static List<EntityKey.NodeKey> newEnds(Change change) {
@@ -79,7 +109,11 @@ final class WriteSet {
      * @param memory is told the bytes of each decoded change
      */
     void add(WritableVersion.Changes changes, LongConsumer memory) {
-        touched.addAll(changes.touched());
+        if (keys == null && touchesNothing()) {
+            unchanged = changes.unchanged();
+        } else {
+            keys().add(changes.rows(), changes.unchanged());
+        }
         if (size() == 0) {
             undecoded = changes.rows();
         } else if (!changes.rows().isEmpty()) {
@@ -95,18 +129,22 @@ final class WriteSet {
         assert netChanges.isEmpty() || undecoded.isEmpty() : "the changes are in one of two forms";
         for (Change change : changes.rows()) {
             types.add(change.key().type());
-            if (!hasRandomId(change)) {
-                touched.add(change.key());
-            }
-            newEndpoints.addAll(newEnds(change));
             if (change instanceof Change.OfNode node && node.kind() == Change.Kind.DELETED) {
                 deletedNodes.add(node.key());
             }
         }
     }
 
+    /** Adds the only statement, which has updated rows of one type, without reading them. */
+    void addUpdate(WritableVersion.Changes changes, String type) {
+        assert touchesNothing() : "a batch is the first statement of its transaction";
+        undecoded = changes.rows();
+        unchanged = changes.unchanged();
+        types.add(type);
+    }
+
     /** Whether it creates an entity of an open graph that no other transaction can name. */
-    private static boolean hasRandomId(Change change) {
+    static boolean hasRandomId(Change change) {
         return change.kind() == Change.Kind.INSERTED
                 && switch (change) {
                     case Change.OfNode node ->
@@ -150,7 +188,7 @@ final class WriteSet {
      * Whether nothing can conflict. A write without effect counts here, but not in {@link #size}.
      */
     boolean touchesNothing() {
-        return touched.isEmpty() && types.isEmpty();
+        return types.isEmpty() && unchanged.isEmpty() && (keys == null || keys.touched.isEmpty());
     }
 
     int size() {
@@ -159,6 +197,23 @@ final class WriteSet {
 
     List<Change> rows() {
         return netChanges.isEmpty() ? undecoded : List.copyOf(netChanges.values());
+    }
+
+    /** The entities of a schema that were written, and are as they were. */
+    List<EntityKey> unchanged(Schema schema) {
+        if (keys == null) {
+            return unchanged;
+        }
+        Set<EntityKey> changed =
+                netChanges.isEmpty()
+                        ? undecoded.stream().map(Change::key).collect(Collectors.toSet())
+                        : netChanges.keySet();
+        return keys.touched.stream()
+                .filter(key ->
+                        !changed.contains(key)
+                                && (schema.node(key.type()).isPresent()
+                                        || schema.edge(key.type()).isPresent()))
+                .toList();
     }
 
     /** The names of the types that change. */
@@ -171,6 +226,8 @@ final class WriteSet {
      * further index.
      */
     boolean hasSameLayout(Schema own, Schema other) {
+        // From now on, the unchanged entities are filtered by the schema.
+        var _ = keys();
         return types().stream().allMatch(name -> layout(own, name).equals(layout(other, name)));
     }
 
@@ -183,16 +240,16 @@ final class WriteSet {
 
     /** Whether it has written an entity, or a relationship at it. */
     boolean reliesOn(EntityKey entity) {
-        return touched.contains(entity)
-                || (entity instanceof EntityKey.NodeKey node && newEndpoints.contains(node));
+        return keys().touched.contains(entity)
+                || (entity instanceof EntityKey.NodeKey node && keys().newEndpoints.contains(node));
     }
 
     /** Whether a commit that changed an entity conflicts. The view is one after that commit. */
     boolean conflictsWith(EntityKey changed, GraphView view) {
-        return touched.contains(changed)
+        return keys().touched.contains(changed)
                 || switch (changed) {
                     case EntityKey.NodeKey node ->
-                            newEndpoints.contains(node) && view.node(node).isEmpty();
+                            keys().newEndpoints.contains(node) && view.node(node).isEmpty();
                     case EntityKey.EdgeKey edge ->
                             !deletedNodes.isEmpty()
                                     && ends(view.schema().edge(edge.type()).orElseThrow(), edge)
@@ -202,8 +259,8 @@ final class WriteSet {
     }
 
     /**
-     * The same conflicts for the commit, which itself checks that new relationships have their
-     * nodes.
+     * The same conflicts for the commit, which itself checks the written entities, and that new
+     * relationships have their nodes.
      */
     ReadSet asReadSet(Schema schema, CommitTimestamp at) {
         var adjacencies = new ArrayList<ReadSet.Adjacency>();
@@ -216,12 +273,6 @@ final class WriteSet {
                 }
             }
         }
-        List<EntityKey> entities =
-                touched.stream()
-                        .filter(key ->
-                                schema.node(key.type()).isPresent()
-                                        || schema.edge(key.type()).isPresent())
-                        .toList();
-        return new ReadSet(at, Set.of(), entities, adjacencies, List.of());
+        return new ReadSet(at, Set.of(), List.of(), adjacencies, List.of());
     }
 }

@@ -7,12 +7,12 @@ import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.baseline.Datasets;
 import dev.hedgerow.graph.branch.Branches;
+import dev.hedgerow.graph.commit.ChangedKeyWriter;
 import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.BranchSnapshot;
 import dev.hedgerow.graph.storage.CommitCodec;
-import dev.hedgerow.graph.storage.CommitCodec.ChangedKey;
 import dev.hedgerow.graph.storage.CommitWriter;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.GraphKeys;
@@ -26,10 +26,7 @@ import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.store.Reader.Entry;
 import dev.hedgerow.store.Transaction;
-import dev.hedgerow.store.Tuple;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -45,15 +42,15 @@ public final class StagedFork extends StagedGraph {
     private final RowMapper rows;
     private final String message;
     private final Map<Integer, Long> counts = new LinkedHashMap<>();
-    private final List<ChangedKey> changed = new ArrayList<>();
+    private final ChangedKeyWriter changed;
     private long copied;
-    private int chunks;
 
     private StagedFork(GraphContext context, BranchKeys space, Schema schema, String message) {
         super(context, space.loaded());
         this.space = space;
         this.rows = new RowMapper(schema.asFirstVersion());
         this.message = message;
+        changed = ChangedKeyWriter.into(load, space);
     }
 
     /** See {@code Graphs.stageFork}. */
@@ -88,7 +85,7 @@ public final class StagedFork extends StagedGraph {
                 try (var datasets = new Datasets(source, open.layers(), stored)) {
                     datasets.copy(staged.rows, (ref, values) -> staged.copy(ref, values, progress));
                 }
-                staged.flushChanges();
+                staged.changed.flush();
             });
             return staged;
         }
@@ -110,19 +107,11 @@ public final class StagedFork extends StagedGraph {
                     .ifPresent(place ->
                             load.put(space.index(type.number(), place), BranchOverlay.PRESENT));
         }
-        changed.add(new ChangedKey(Change.Kind.INSERTED, ref));
+        changed.add(Change.Kind.INSERTED, type, ref.tuple().encode(), 0);
         if (++copied % ROWS_PER_REPORT == 0) {
-            flushChanges();
             progress.at(copied);
         }
         counts.merge(type.number(), 1L, Long::sum);
-    }
-
-    private void flushChanges() {
-        for (byte[] chunk : CommitCodec.chunks(changed)) {
-            load.put(space.chunk(load.begun(), chunks++), Tuple.of((Object) chunk));
-        }
-        changed.clear();
     }
 
     @Override

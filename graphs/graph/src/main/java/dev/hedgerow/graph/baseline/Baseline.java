@@ -1,11 +1,10 @@
 package dev.hedgerow.graph.baseline;
 
+import dev.hedgerow.graph.commit.PeekingCursor;
+import dev.hedgerow.graph.commit.SortKeys;
 import dev.hedgerow.graph.conversion.RowConverter;
 import dev.hedgerow.graph.conversion.SchemaHistory;
-import dev.hedgerow.graph.load.LoadedRow;
-import dev.hedgerow.graph.load.LoadedType;
-import dev.hedgerow.graph.load.PeekingCursor;
-import dev.hedgerow.graph.load.SelectedRows;
+import dev.hedgerow.graph.load.tables.SelectedRows;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.BranchSnapshot;
 import dev.hedgerow.graph.storage.GraphKeys;
@@ -85,7 +84,7 @@ public final class Baseline {
     /**
      * An imported node or relationship.
      *
-     * @param key see {@link LoadedRow#key(Ref)}
+     * @param key see {@link SortKeys#of}
      * @param values a stored row of the current schema; empty in a tombstone
      * @param table in an open graph, the table that has the row; empty in a typed one
      */
@@ -166,7 +165,7 @@ public final class Baseline {
 
     /** The node or relationship that a hidden row describes. */
     public static Ref subject(Ref hidden) {
-        return LoadedRow.ref(hidden.tuple().bytes(2));
+        return SortKeys.ref(hidden.tuple().bytes(2));
     }
 
     /**
@@ -198,7 +197,7 @@ public final class Baseline {
 
     /** The imported row, which can be absent now; null if the baseline lacks it. */
     public @Nullable Imported get(Ref ref) {
-        byte[] key = LoadedRow.key(ref);
+        byte[] key = SortKeys.of(ref);
         if (!exists || moved.containsKey(key)) {
             return present(moved.get(key));
         }
@@ -238,7 +237,7 @@ public final class Baseline {
 
     /** The imported row that the values of a hidden row, or its absence, stand for. */
     @Nullable Imported resolve(Ref ref, @Nullable Map<Integer, Object> hidden) {
-        byte[] key = LoadedRow.key(ref);
+        byte[] key = SortKeys.of(ref);
         if (hidden != null || !isInitial) {
             return hidden == null ? null : present(decoded(key, ref.type(), hidden));
         }
@@ -348,14 +347,14 @@ public final class Baseline {
                         .iterator();
         List<Imported> pending =
                 moved.values().stream()
-                        .filter(row -> PeekingCursor.begins(row.key(), LoadedType.sortPrefix(type)))
+                        .filter(row -> PeekingCursor.begins(row.key(), SortKeys.prefix(type)))
                         .toList();
         return new Overlay(new Overlay(initial, stored), pending.iterator());
     }
 
     private static Iterator<Imported> scan(
             BranchOverlay state, EntityType type, BiFunction<byte[], byte[], Imported> converter) {
-        var prefix = Key.wrap(LoadedType.sortPrefix(type));
+        var prefix = Key.wrap(SortKeys.prefix(type));
         return StreamSupport.stream(state.scan(space -> space.rows(type)).spliterator(), false)
                 .map(row ->
                         converter.apply(
@@ -419,7 +418,7 @@ public final class Baseline {
     }
 
     public void remove(Ref ref, PlannedRows out) {
-        Ref hidden = hidden(LoadedRow.key(ref));
+        Ref hidden = hidden(SortKeys.of(ref));
         if (resolve(ref, null) != null) {
             out.put(hidden, CODEC.encode(Map.of()));
         } else if (mappings.state.has(hidden)) {
@@ -437,7 +436,7 @@ public final class Baseline {
             var values = new HashMap<>(rows.values(from, old.values()));
             values.put(OpenRow.ID, Objects.requireNonNull(to.tuple().elements().getLast()));
             values.remove(OpenRow.IDENTITY);
-            Imported next = old.with(LoadedRow.key(to), rows.encode(to, values));
+            Imported next = old.with(SortKeys.of(to), rows.encode(to, values));
             moved.put(old.key(), old.with(old.key(), BranchOverlay.TOMBSTONE));
             remove(from, out);
             stage(next, out);
@@ -462,7 +461,7 @@ public final class Baseline {
                         (key, imported, stored) -> {
                             if (stored == null
                                     && !Objects.requireNonNull(imported).decisions().isAbsent()
-                                    && LoadedRow.ref(key) instanceof Ref.EdgeRef edge) {
+                                    && SortKeys.ref(key) instanceof Ref.EdgeRef edge) {
                                 for (Ref end :
                                         List.of(
                                                 rows.endOf(edge.type(), edge.from(), true),

@@ -7,7 +7,7 @@ import dev.hedgerow.graph.Dataset;
 import dev.hedgerow.graph.Edge;
 import dev.hedgerow.graph.Node;
 import dev.hedgerow.graph.ViewAddress;
-import dev.hedgerow.graph.load.LoadedRow;
+import dev.hedgerow.graph.commit.SortKeys;
 import dev.hedgerow.graph.load.Loader;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.BranchSnapshot;
@@ -138,7 +138,7 @@ public final class Datasets implements AutoCloseable {
                                         parts.putAll(RowParts.of(type, values));
                                         values = RowParts.row(type, parts, values);
                                     }
-                                    emit(LoadedRow.ref(key), values, imported, names, out);
+                                    emit(SortKeys.ref(key), values, imported, names, out);
                                 });
             }
         }
@@ -204,7 +204,7 @@ public final class Datasets implements AutoCloseable {
                             own = OpenRow.of(type.decode(Objects.requireNonNull(row))).labels();
                         }
                         for (String table : own.stream().filter(tables::contains).toList()) {
-                            out.accept(table, values(LoadedRow.ref(key), imported, stored));
+                            out.accept(table, values(SortKeys.ref(key), imported, stored));
                         }
                     };
             baseline(dataset).join(type.type(), isOfNodes ? tables : Set.of(), action);

@@ -3,9 +3,10 @@ package dev.hedgerow.graph.baseline;
 import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.graph.LoadRequest;
-import dev.hedgerow.graph.load.LoadedRow;
-import dev.hedgerow.graph.load.PeekingCursor;
-import dev.hedgerow.graph.load.SourceLocations;
+import dev.hedgerow.graph.commit.PeekingCursor;
+import dev.hedgerow.graph.commit.SortKeys;
+import dev.hedgerow.graph.commit.SourceLocations;
+import dev.hedgerow.graph.load.rows.LoadedRow;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.store.ExternalSorter;
 import dev.hedgerow.store.SpillFile;
@@ -45,16 +46,16 @@ public final class PlannedRows implements AutoCloseable {
     }
 
     void put(Ref ref, byte[] row) {
-        set(LoadedRow.key(ref), row, NO_FILE);
+        set(SortKeys.of(ref), row, NO_FILE);
     }
 
     void delete(Ref ref) {
-        set(LoadedRow.key(ref), null, NO_FILE);
+        set(SortKeys.of(ref), null, NO_FILE);
     }
 
     /** Withdraws earlier writes of a row. */
     public void cancel(Ref ref) {
-        sorter.add(LoadedRow.key(ref), CANCELLED);
+        sorter.add(SortKeys.of(ref), CANCELLED);
     }
 
     /** The approximate size of the writes in a transaction. */

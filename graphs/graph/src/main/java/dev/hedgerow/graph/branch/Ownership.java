@@ -46,7 +46,7 @@ public final class Ownership {
     private static final String CLONE = "the main branch of a clone can be changed only by a pull";
     private static final String CLONE_ADVICE = "create a branch, or write to the origin";
 
-    private static final Ownership NONE = new Ownership(Map.of(), Optional.empty());
+    public static final Ownership NONE = new Ownership(Map.of(), Optional.empty());
 
     private static final String ADVICE =
             "change it in the source, or detach the source with 'hedgerow source remove'";
@@ -129,10 +129,6 @@ public final class Ownership {
                                 .map(each ->
                                         Tuple.of(each.getKey()).with(each.getValue().toArray()))
                                 .toList()));
-    }
-
-    public boolean isEmpty() {
-        return types.isEmpty();
     }
 
     public boolean covers(EntityType type) {

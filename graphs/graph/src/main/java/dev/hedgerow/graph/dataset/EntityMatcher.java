@@ -4,8 +4,8 @@ import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.baseline.Baseline;
 import dev.hedgerow.graph.baseline.RowParts;
-import dev.hedgerow.graph.load.KeyJoin;
-import dev.hedgerow.graph.load.LoadedRow;
+import dev.hedgerow.graph.commit.SortKeys;
+import dev.hedgerow.graph.load.tables.KeyJoin;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.kernel.ResourceAccount;
@@ -127,7 +127,7 @@ final class EntityMatcher implements AutoCloseable {
             all.add(
                     new Candidate(
                             RANKS.get(value[value.length - 2]),
-                            LoadedRow.ref(Arrays.copyOf(value, value.length - 2))));
+                            SortKeys.ref(Arrays.copyOf(value, value.length - 2))));
             if (all.size() > FREE_CANDIDATES) {
                 ResourceAccount.current().reserve(CANDIDATE_BYTES);
             }

@@ -4,7 +4,7 @@ import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.files.RowSource;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.baseline.PlannedRows;
-import dev.hedgerow.graph.load.LoadSorter;
+import dev.hedgerow.graph.load.rows.LoadSorter;
 import dev.hedgerow.graph.storage.Violations;
 import java.util.Iterator;
 
@@ -16,7 +16,7 @@ interface FileRows extends AutoCloseable {
     /** The problems of the rows so far. */
     Violations violations();
 
-    /** All rows, ordered by {@link LoadedRow#key(Ref)}. They can be read once. */
+    /** All rows, ordered by {@link SortKeys#of}. They can be read once. */
     Iterator<KeyedBytes> sorted();
 
     /**

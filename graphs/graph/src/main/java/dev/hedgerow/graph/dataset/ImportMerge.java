@@ -14,12 +14,12 @@ import dev.hedgerow.graph.baseline.Baseline;
 import dev.hedgerow.graph.baseline.Datasets;
 import dev.hedgerow.graph.baseline.PlannedRows;
 import dev.hedgerow.graph.baseline.RowDecisions;
-import dev.hedgerow.graph.load.LoadedRow;
-import dev.hedgerow.graph.load.LoadedType;
-import dev.hedgerow.graph.load.LoadedTypes;
-import dev.hedgerow.graph.load.PeekingCursor;
-import dev.hedgerow.graph.load.SortedRecords;
-import dev.hedgerow.graph.load.SourceLocations;
+import dev.hedgerow.graph.commit.PeekingCursor;
+import dev.hedgerow.graph.commit.SortKeys;
+import dev.hedgerow.graph.commit.SortedRecords;
+import dev.hedgerow.graph.commit.SourceLocations;
+import dev.hedgerow.graph.commit.TargetBranch;
+import dev.hedgerow.graph.commit.TargetType;
 import dev.hedgerow.graph.merge.ImportConflicts;
 import dev.hedgerow.graph.merge.ToOneRelationships.Version;
 import dev.hedgerow.graph.storage.BranchOverlay;
@@ -79,7 +79,7 @@ final class ImportMerge implements AutoCloseable {
 
     private final boolean hasReferences;
     private final int progressRows;
-    private final Map<Integer, LoadedType> types = new LinkedHashMap<>();
+    private final Map<Integer, TargetType> types = new LinkedHashMap<>();
     private final Map<Integer, String> typedTables = new HashMap<>();
     private final IdentityChecks identities;
     private final MemoryReservation memory = new MemoryReservation();
@@ -121,7 +121,7 @@ final class ImportMerge implements AutoCloseable {
         hasReferences =
                 request.files().tables().values().stream()
                         .anyMatch(table -> table.kind().isReference());
-        for (LoadedType type : LoadedTypes.of(branch, rows).all()) {
+        for (TargetType type : TargetBranch.scanned(branch, rows, new SourceLocations()).types()) {
             if (!Schema.isSystem(type.type().name())) {
                 types.put(type.type().number(), type);
                 typedTables.put(type.type().number(), Dataset.nameOf(type.type()));
@@ -147,13 +147,13 @@ final class ImportMerge implements AutoCloseable {
                     }
                 };
         var deleted = new PeekingCursor(Collections.emptyIterator());
-        for (LoadedType type : types.values()) {
+        for (TargetType type : types.values()) {
             if (type.type() instanceof NodeType) {
                 join(type, sorted, deleted, report.andThen(this::mergeNode));
             }
         }
         deleted = new PeekingCursor(orphans.sorted());
-        for (LoadedType type : types.values()) {
+        for (TargetType type : types.values()) {
             if (type.type() instanceof EdgeType edge) {
                 var pass = new RelationshipPass(edge);
                 join(type, sorted, deleted, report.andThen(pass::merge));
@@ -173,7 +173,7 @@ final class ImportMerge implements AutoCloseable {
     }
 
     private void join(
-            LoadedType type,
+            TargetType type,
             PeekingCursor sorted,
             PeekingCursor deleted,
             Consumer<MergedRow> merge) {
@@ -189,12 +189,7 @@ final class ImportMerge implements AutoCloseable {
                 return;
             }
             boolean isKnown = imported != null && Arrays.equals(imported.key(), key);
-            var row =
-                    new MergedRow(
-                            type,
-                            key,
-                            isKnown ? imported : null,
-                            type.lookup().get(key, prefix.length, key.length));
+            var row = new MergedRow(type, key, isKnown ? imported : null, type.stored(key));
             imported = isKnown ? Baseline.next(all) : imported;
             for (; sorted.has(key); sorted.next()) {
                 addFileRow(row, files.row(Objects.requireNonNull(sorted.peek()), row));
@@ -232,7 +227,7 @@ final class ImportMerge implements AutoCloseable {
     private MergedRow read(Ref ref) {
         return new MergedRow(
                 Objects.requireNonNull(types.get(ref.type())),
-                LoadedRow.key(ref),
+                SortKeys.of(ref),
                 baseline.get(ref),
                 branch.get(space -> space.row(ref)));
     }
@@ -389,7 +384,7 @@ final class ImportMerge implements AutoCloseable {
         remove(row, result, isDisputed);
         if (result == null) {
             removedNodes.add(node);
-            rows.edges(branch, node).forEach(edge -> orphans.add(LoadedRow.key(edge), NEW));
+            rows.edges(branch, node).forEach(edge -> orphans.add(SortKeys.of(edge), NEW));
         } else {
             writes.keptEdits++;
         }

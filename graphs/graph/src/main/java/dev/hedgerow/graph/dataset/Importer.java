@@ -12,10 +12,11 @@ import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.graph.baseline.Baseline;
 import dev.hedgerow.graph.baseline.Datasets;
 import dev.hedgerow.graph.baseline.PlannedRows;
+import dev.hedgerow.graph.commit.Committer;
+import dev.hedgerow.graph.commit.SourceLocations;
 import dev.hedgerow.graph.load.LoadPlan;
-import dev.hedgerow.graph.load.LoadSorter;
 import dev.hedgerow.graph.load.Loader;
-import dev.hedgerow.graph.load.SourceLocations;
+import dev.hedgerow.graph.load.rows.LoadSorter;
 import dev.hedgerow.graph.merge.ImportConflicts;
 import dev.hedgerow.graph.migration.SchemaMigration;
 import dev.hedgerow.graph.storage.BranchOverlay;
@@ -24,6 +25,7 @@ import dev.hedgerow.graph.storage.BranchSnapshot;
 import dev.hedgerow.graph.storage.ErasedNodes;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.GraphKeys;
+import dev.hedgerow.graph.storage.IdempotencyRecord;
 import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
@@ -121,7 +123,12 @@ public final class Importer {
     /** See {@code Graph.deleteDataset}. */
     public WriteOutcome.Committed delete(LoadRequest load, String dataset) {
         return load.idempotencyKey()
-                .flatMap(key -> loader.replay(key, load.branch(), load.message()))
+                .flatMap(key ->
+                        new Committer(context)
+                                .replay(
+                                        key,
+                                        IdempotencyRecord.digestOfStatement(
+                                                load.branch(), load.message())))
                 .orElseGet(() -> {
                     try (var plan = new Deletion(dataset)) {
                         CommitTimestamp commit = loader.load(load, plan, false).head();

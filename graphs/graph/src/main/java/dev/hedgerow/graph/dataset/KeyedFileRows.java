@@ -7,11 +7,12 @@ import dev.hedgerow.files.RowSource;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.baseline.PlannedRows;
-import dev.hedgerow.graph.load.BatchEncoder;
-import dev.hedgerow.graph.load.LoadSorter;
-import dev.hedgerow.graph.load.LoadedRow;
+import dev.hedgerow.graph.commit.SortKeys;
+import dev.hedgerow.graph.commit.SourceLocations;
 import dev.hedgerow.graph.load.Loader;
-import dev.hedgerow.graph.load.SourceLocations;
+import dev.hedgerow.graph.load.rows.BatchEncoder;
+import dev.hedgerow.graph.load.rows.LoadSorter;
+import dev.hedgerow.graph.load.rows.LoadedRow;
 import dev.hedgerow.graph.open.RowIdentities;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.Ref;
@@ -33,6 +34,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Rows that have the types and keys of the graph's schema. */
@@ -58,7 +60,11 @@ final class KeyedFileRows implements FileRows {
         ids = new Ids(context.environment());
         validator =
                 new RowValidator(
-                        rows, ids, Optional.of(LoadRequest.Mode.MERGE), Loader.VIOLATIONS_MAX);
+                        rows,
+                        ids,
+                        Optional.of(LoadRequest.Mode.MERGE),
+                        Loader.VIOLATIONS_MAX,
+                        this::sort);
         identities = new RowIdentities(context, branch, rows);
         sorter = new LoadSorter(rows.schema(), _ -> isFirst, context);
         keyless = new ExternalSorter(context.loads().folder(), context.loads().partBytes());
@@ -76,18 +82,16 @@ final class KeyedFileRows implements FileRows {
     @Override
     public void add(RowSource.Part part) {
         switch (part) {
-            case Row row -> {
-                validator.add(identities.identified(row));
-                validator.take(this::sort);
-            }
+            case Row row -> validator.add(identities.identified(row));
             case RowBatch batch -> {
                 BatchEncoder encoder =
                         BatchEncoder.of(batch, rows, LoadRequest.Mode.MERGE, ids)
                                 .filter(each -> !each.hasGeneratedId())
                                 .orElse(null);
                 int file = locations.number(batch.file());
+                BiConsumer<byte[], byte[]> records = sorter::add;
                 for (int row = 0; row < batch.size(); row++) {
-                    if (encoder == null || !encoder.add(row, file, sorter)) {
+                    if (encoder == null || !encoder.add(row, file, records)) {
                         add(batch.row(row));
                     }
                 }
@@ -99,7 +103,7 @@ final class KeyedFileRows implements FileRows {
         TypeRowCodec type = rows.of(row.ref());
         byte[] value = LoadedRow.value(row, type);
         if (!isKeyless(type.type())) {
-            sorter.add(LoadedRow.key(row.ref()), value);
+            sorter.add(SortKeys.of(row.ref()), value);
             return;
         }
         // Defaults are left out, so that a new property changes no id.
@@ -114,7 +118,7 @@ final class KeyedFileRows implements FileRows {
 
     private static byte[] keyWithId(Ref ref, Tuple name) {
         Tuple id = Tuple.of(UUID.nameUUIDFromBytes(name.encode()).toString());
-        return LoadedRow.key(
+        return SortKeys.of(
                 ref instanceof Ref.EdgeRef edge
                         ? new Ref.EdgeRef(ref.type(), edge.from(), edge.to(), id)
                         : new Ref.NodeRef(ref.type(), id));
@@ -145,7 +149,7 @@ final class KeyedFileRows implements FileRows {
             KeyedBytes row = all.next();
             ordinal = Arrays.equals(last, row.key()) ? ordinal + 1 : 0;
             last = row.key();
-            sorter.add(keyWithId(LoadedRow.ref(last), Tuple.of(last, ordinal)), row.value());
+            sorter.add(keyWithId(SortKeys.ref(last), Tuple.of(last, ordinal)), row.value());
         }
     }
 

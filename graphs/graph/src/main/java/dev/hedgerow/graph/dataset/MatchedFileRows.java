@@ -13,15 +13,15 @@ import dev.hedgerow.graph.baseline.Baseline;
 import dev.hedgerow.graph.baseline.Datasets;
 import dev.hedgerow.graph.baseline.PlannedRows;
 import dev.hedgerow.graph.baseline.RowParts;
-import dev.hedgerow.graph.load.Endpoints;
-import dev.hedgerow.graph.load.HeldBatches;
-import dev.hedgerow.graph.load.KeyJoin;
-import dev.hedgerow.graph.load.LoadMemory;
-import dev.hedgerow.graph.load.LoadSorter;
-import dev.hedgerow.graph.load.LoadedRow;
+import dev.hedgerow.graph.commit.SortKeys;
+import dev.hedgerow.graph.commit.SourceLocations;
 import dev.hedgerow.graph.load.Loader;
-import dev.hedgerow.graph.load.Mention;
-import dev.hedgerow.graph.load.SourceLocations;
+import dev.hedgerow.graph.load.rows.LoadMemory;
+import dev.hedgerow.graph.load.rows.LoadSorter;
+import dev.hedgerow.graph.load.tables.Endpoints;
+import dev.hedgerow.graph.load.tables.HeldBatches;
+import dev.hedgerow.graph.load.tables.KeyJoin;
+import dev.hedgerow.graph.load.tables.Mention;
 import dev.hedgerow.graph.merge.value.OpenMerge;
 import dev.hedgerow.graph.open.NewEntities;
 import dev.hedgerow.graph.storage.Ref;
@@ -385,7 +385,7 @@ final class MatchedFileRows implements FileRows {
 
         join((row, entity, nodeIds) ->
                 result.add(
-                        LoadedRow.key(created.ref(entity, nodeIds)),
+                        SortKeys.of(created.ref(entity, nodeIds)),
                         row.with(
                                         (nodeIds.isEmpty() ? nodes : relationships)
                                                 .encode(entity.values(nodeIds.isEmpty())))
@@ -476,7 +476,7 @@ final class MatchedFileRows implements FileRows {
             shapes.forEach(shape -> types.add(shape.name()));
             baseline.scan(relationships.type())
                     .forEachRemaining(row ->
-                            types.add(((Ref.EdgeRef) LoadedRow.ref(row.key())).key().string(0)));
+                            types.add(((Ref.EdgeRef) SortKeys.ref(row.key())).key().string(0)));
         }
         return types;
     }
@@ -485,7 +485,7 @@ final class MatchedFileRows implements FileRows {
     private void moveEnds(Map<Tuple, Tuple> movedNodes) {
         baseline.scan(relationships.type())
                 .forEachRemaining(row -> {
-                    var edge = (Ref.EdgeRef) LoadedRow.ref(row.key());
+                    var edge = (Ref.EdgeRef) SortKeys.ref(row.key());
                     var moved =
                             new Ref.EdgeRef(
                                     edge.type(),

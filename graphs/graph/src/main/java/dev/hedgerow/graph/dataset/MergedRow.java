@@ -6,9 +6,9 @@ import dev.hedgerow.graph.baseline.Baseline;
 import dev.hedgerow.graph.baseline.PlannedRows;
 import dev.hedgerow.graph.baseline.RowDecisions;
 import dev.hedgerow.graph.baseline.RowParts;
-import dev.hedgerow.graph.load.JoinedRows;
-import dev.hedgerow.graph.load.LoadedRow;
-import dev.hedgerow.graph.load.LoadedType;
+import dev.hedgerow.graph.commit.SortKeys;
+import dev.hedgerow.graph.commit.TargetType;
+import dev.hedgerow.graph.load.tables.JoinedRows;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.OpenRow;
@@ -39,7 +39,7 @@ final class MergedRow {
     /** The table of a row that several tables have. No sync removes it. */
     private static final String SHARED = ":";
 
-    final LoadedType type;
+    final TargetType type;
     final byte[] key;
     final Baseline.@Nullable Imported imported;
     final List<FileRow> files = new ArrayList<>(1);
@@ -53,7 +53,7 @@ final class MergedRow {
     private @Nullable Map<Integer, Object> ours;
 
     MergedRow(
-            LoadedType type,
+            TargetType type,
             byte[] key,
             Baseline.@Nullable Imported imported,
             Optional<Reader.Entry> stored) {
@@ -65,7 +65,7 @@ final class MergedRow {
 
     Ref ref() {
         if (ref == null) {
-            ref = LoadedRow.ref(key);
+            ref = SortKeys.ref(key);
         }
         return ref;
     }
@@ -342,7 +342,7 @@ final class MergedRow {
 
     /** The encoded key of a relationship's source. */
     byte[] source() {
-        return LoadedRow.nodeKeyAt(key, type.sortPrefix().length);
+        return SortKeys.nodeKeyAt(key, type.sortPrefix().length);
     }
 
     /** The key of a relationship without its id. */

@@ -2,8 +2,8 @@ package dev.hedgerow.graph.dataset;
 
 import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.graph.LoadRequest;
-import dev.hedgerow.graph.load.LoadedRow;
-import dev.hedgerow.graph.load.PeekingCursor;
+import dev.hedgerow.graph.commit.PeekingCursor;
+import dev.hedgerow.graph.commit.SortKeys;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.store.ExternalSorter;
 import dev.hedgerow.store.Tuple;
@@ -78,9 +78,9 @@ final class MovedRelationships implements AutoCloseable {
                     Optional<Ref> to =
                             Optional.ofNullable((byte[]) move.get(1))
                                     .filter(_ -> !repeating.contains(move.string(0)))
-                                    .map(LoadedRow::ref);
+                                    .map(SortKeys::ref);
                     if (to.isPresent() || withRemoved) {
-                        action.accept(LoadedRow.ref(origin.key()), to);
+                        action.accept(SortKeys.ref(origin.key()), to);
                     }
                 });
     }

@@ -1,6 +1,6 @@
 package dev.hedgerow.graph.dataset;
 
-import dev.hedgerow.graph.load.LoadedRow;
+import dev.hedgerow.graph.commit.SortKeys;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.kernel.MemoryReservation;
 import java.util.Arrays;
@@ -38,7 +38,7 @@ final class RemovedNodes {
     }
 
     private static long hash(Ref node) {
-        byte[] key = LoadedRow.key(node);
+        byte[] key = SortKeys.of(node);
         var checksum = new CRC32C();
         checksum.update(key);
         return ((long) Arrays.hashCode(key) << Integer.SIZE) | checksum.getValue();

@@ -5,6 +5,9 @@ import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.ErasurePreview;
 import dev.hedgerow.graph.RowSelection;
 import dev.hedgerow.graph.WriteOutcome;
+import dev.hedgerow.graph.commit.CheckOptions;
+import dev.hedgerow.graph.commit.CheckedChanges;
+import dev.hedgerow.graph.commit.TargetBranch;
 import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.BranchRecord;
@@ -20,7 +23,6 @@ import dev.hedgerow.graph.storage.Ref.NodeRef;
 import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.graph.write.ChangeSet;
-import dev.hedgerow.graph.write.ChangeSetCommit;
 import dev.hedgerow.graph.write.ChangeSetReader;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
@@ -359,20 +361,17 @@ public final class Eraser {
      */
     private boolean delete(
             Transaction tx, String name, List<Ref> nodes, String message, String actor) {
-        Optional<ChangeSetCommit> deletion = deletion(tx, name, nodes);
+        Optional<CheckedChanges> deletion = deletion(tx, name, nodes);
         if (deletion.isPresent()) {
             int version = BranchRecord.read(tx, graph.id(), name).schemaVersion();
-            var _ =
-                    deletion.orElseThrow()
-                            .write(
-                                    new CommitCodec.Head(actor, message, Optional.empty(), version),
-                                    false);
+            deletion.orElseThrow()
+                    .publish(tx, new CommitCodec.Head(actor, message, Optional.empty(), version));
         }
         return deletion.isPresent();
     }
 
     /** Checked against the schema of the branch, and not yet written. */
-    private Optional<ChangeSetCommit> deletion(Transaction tx, String name, List<Ref> nodes) {
+    private Optional<CheckedChanges> deletion(Transaction tx, String name, List<Ref> nodes) {
         BranchRecord branch = BranchRecord.find(tx, graph.id(), name).orElse(null);
         if (branch == null) {
             return Optional.empty();
@@ -402,9 +401,14 @@ public final class Eraser {
         if (edges.size() <= EDGES_MAX) {
             present.forEach(node -> changes.set(reader.take(node, name), null));
         }
-        var commit = new ChangeSetCommit(graph, tx, branch, layers, rows, changes);
+
         var violations = new Violations(WriteOutcome.VIOLATIONS_MAX);
-        commit.check(reader, violations);
+        CheckedChanges checked =
+                changes.check(
+                        graph,
+                        TargetBranch.byKey(tx, branch, layers, rows),
+                        violations,
+                        CheckOptions.derived(CheckOptions.NewRules.NONE));
         if (!violations.isEmpty()) {
             throw HedgerowException.refused(
                     Failure.ROWS_INVALID,
@@ -412,7 +416,7 @@ public final class Eraser {
                             .formatted(name, violations.first().getFirst()),
                     violations.first());
         }
-        return Optional.of(commit);
+        return Optional.of(checked);
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.hedgerow.graph.load;
 
+import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowBatch;
 import dev.hedgerow.files.RowSource;
@@ -7,8 +8,18 @@ import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.Dataset;
 import dev.hedgerow.graph.LoadRequest;
-import dev.hedgerow.graph.Statement;
 import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.graph.commit.RowChange;
+import dev.hedgerow.graph.commit.SortKeys;
+import dev.hedgerow.graph.commit.SourceLocations;
+import dev.hedgerow.graph.commit.TransactionSink;
+import dev.hedgerow.graph.load.rows.BatchEncoder;
+import dev.hedgerow.graph.load.rows.LoadSorter;
+import dev.hedgerow.graph.load.rows.LoadedRow;
+import dev.hedgerow.graph.load.rows.LoadedRows;
+import dev.hedgerow.graph.load.tables.JoinedRows;
+import dev.hedgerow.graph.load.tables.TableJoin;
+import dev.hedgerow.graph.load.tables.TableLoad;
 import dev.hedgerow.graph.open.RowIdentities;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.BranchSnapshot;
@@ -20,9 +31,7 @@ import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.graph.write.ActorIds;
 import dev.hedgerow.graph.write.RowValidator;
 import dev.hedgerow.graph.write.TypedRow;
-import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Ids;
-import dev.hedgerow.kernel.ShellWords;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Schema;
@@ -30,22 +39,29 @@ import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.store.TransactionOptions;
 import java.security.MessageDigest;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rows of a load: in the validator while they fit into a transaction, and in the sorter from
- * then on. The tables of an open graph are always in their {@link TableLoad}.
+ * Reads and validates the sources of a load, and sorts the records of {@link LoadedRow}: in a list
+ * while they fit into a transaction, and in a {@link LoadSorter} from then on. The tables of an
+ * open graph are always in their {@link TableLoad}.
  */
 final class LoadInput implements AutoCloseable {
     static final int VIOLATIONS_MAX = 1_000;
 
     /** Sources can be read only once, so this many rows are kept for a second attempt. */
-    static final int RETRY_ROWS_MAX = 20_000;
+    private static final int RETRY_ROWS_MAX = 20_000;
 
     private static final int PROGRESS_ROWS = 1_000;
 
@@ -54,7 +70,6 @@ final class LoadInput implements AutoCloseable {
 
     private final GraphContext graphContext;
     final LoadRequest request;
-    final Optional<Statement> statement;
     final RowMapper rowMapper;
     final RowValidator validator;
     private final RowIdentities identities;
@@ -63,23 +78,25 @@ final class LoadInput implements AutoCloseable {
     final Optional<TableLoad> tables;
     private final MessageDigest digest = IdempotencyRecord.newDigest();
 
-    final List<Row> rowsForRetry = new ArrayList<>();
-    final SourceLocations locations = new SourceLocations();
-    final Ids ids;
+    private final SourceLocations locations = new SourceLocations();
+    private final Ids ids;
+    private final List<RowSource.Part> partsForRetry = new ArrayList<>();
 
-    /** Batches that wait until it is known whether the load is large. */
-    private final List<RowBatch> pendingBatches = new ArrayList<>();
+    /** The records of a load that is not large, which can be read repeatedly. */
+    private final List<KeyedBytes> kept = new ArrayList<>();
 
-    private long pendingBytes;
+    /** The estimated size of the rows in a transaction. */
+    private long bytes;
 
     /** Of the last join of the tables. */
     private Optional<JoinedRows> joined = Optional.empty();
 
+    private Counts.Tally deleted = new Counts.Tally();
+
     Optional<LoadPlan> plan = Optional.empty();
     byte @Nullable [] digested;
     private long edges;
-    OptionalLong epoch = OptionalLong.empty();
-    long rowCount;
+    private long rowCount;
     private long reportedBytes;
     boolean isLarge;
 
@@ -87,12 +104,11 @@ final class LoadInput implements AutoCloseable {
             GraphContext graphContext,
             Function<String, List<Dataset>> datasetsOfBranch,
             LoadRequest request,
-            Optional<Statement> statement,
             RowMapper rowMapper,
             boolean isLarge) {
         this.graphContext = graphContext;
         ids = new Ids(graphContext.environment());
-        this.statement = statement;
+
         this.request = request;
         this.rowMapper = rowMapper;
         this.isLarge = isLarge;
@@ -104,15 +120,13 @@ final class LoadInput implements AutoCloseable {
                         rowMapper,
                         request.actor(),
                         request.mapsIds());
-        validator = new RowValidator(rowMapper, ids, Optional.of(request.mode()), VIOLATIONS_MAX);
+        validator =
+                new RowValidator(
+                        rowMapper, ids, Optional.of(request.mode()), VIOLATIONS_MAX, this::add);
         if (request.mapsIds().ofClone()) {
             validator.takeWholeValues();
         }
-        sorter =
-                new LoadSorter(
-                        rowMapper.schema(),
-                        type -> statement.isEmpty() && isEmpty(List.of(type)),
-                        graphContext);
+        sorter = new LoadSorter(rowMapper.schema(), type -> isEmpty(List.of(type)), graphContext);
 
         String mode = request.mode() == LoadRequest.Mode.MERGE ? "" : " " + request.mode();
         IdempotencyRecord.update(digest, "load " + request.branch() + mode);
@@ -138,89 +152,90 @@ final class LoadInput implements AutoCloseable {
     void read() {
         try (actorIds) {
             request.sources().forEach(this::read);
-            addPendingBatches();
         }
         tables.ifPresent(each -> each.finish(request.mode(), !isLarge));
         progress();
     }
 
-    /** Passes the rows to a writer, and returns them if they are a first load. */
-    Optional<RankedRows> write(LoadWriter writer, BranchSnapshot branch, Violations violations) {
-        assert pendingBatches.isEmpty() : "a batch has not reached the sorter";
-        Optional<LoadSorter> rows =
-                plan.isPresent()
-                        ? plan.get().sorter()
-                        : Optional.of(
-                                tables.map(each -> join(each, branch.layers(), violations))
-                                        .orElse(sorter));
-        Optional<RankedRows> first =
-                rows.filter(_ -> branch.branch().pendingVersion() == 0)
-                        .flatMap(each -> each.ranked(branch.layers()));
-        first.ifPresentOrElse(
-                writer::write,
-                () ->
-                        writer.write(
-                                rows.map(LoadSorter::sorted)
-                                        .orElseGet(() -> plan.orElseThrow().sorted())));
-        return first;
+    /** The sorter that has the rows for a state, unless a list or the plan has them. */
+    Optional<LoadSorter> sorter(BranchSnapshot branch, Violations violations) {
+        if (plan.isPresent()) {
+            var _ = plan.get().prepare(branch);
+            return plan.get().sorter();
+        }
+        return join(branch.layers(), violations).or(() -> Optional.of(sorter).filter(_ -> isLarge));
     }
 
-    private LoadSorter join(TableLoad loaded, BranchOverlay branch, Violations violations) {
-        if (loaded.held().holds()
-                && rowMapper.schema().nodes().stream().allMatch(branch::isEmpty)) {
-            Violations trial = violations.fresh();
-            JoinedRows rows = newJoin(loaded, branch, trial);
-            if (HashKeyJoin.run(loaded.held(), graphContext, new FirstTables(rows))
-                    && trial.isEmpty()) {
-                loaded.held().close();
-                return rows.rows();
-            }
-        }
-        JoinedRows rows = newJoin(loaded, branch, violations);
-        loaded.held().sort();
-        new StoredNodes(rows)
-                .keylessLabel()
-                .ifPresent(label ->
-                        request.progress()
-                                .warn(
-                                        "%s already has nodes, and its rows have no key, so each becomes a new node. To update nodes instead, add %s"
-                                                .formatted(
-                                                        label,
-                                                        ShellWords.of(
-                                                                "--by", label + "=PROPERTY"))));
-        try (var ends = new Endpoints(rows.newSorter())) {
-            new NodeJoin(rows, ends).run();
-            new RelationshipJoin(rows).run(ends);
-        }
-        return rows.rows();
-    }
-
-    private JoinedRows newJoin(TableLoad loaded, BranchOverlay branch, Violations violations) {
+    private Optional<LoadSorter> join(BranchOverlay branch, Violations violations) {
         joined.ifPresent(JoinedRows::close);
         joined =
-                Optional.of(
-                        new JoinedRows(
-                                loaded,
-                                graphContext,
-                                rowMapper,
-                                branch,
-                                request.mode(),
-                                locations,
-                                violations));
-        return joined.get();
+                tables.map(each ->
+                        new TableJoin(each, graphContext, rowMapper, request, locations)
+                                .run(branch, violations));
+        return joined.map(JoinedRows::rows);
+    }
+
+    /** The records in key order, if there is no {@link #sorter}. */
+    Iterator<KeyedBytes> sorted() {
+        if (plan.isPresent()) {
+            return plan.get().sorted();
+        }
+        kept.sort(Comparator.comparing(KeyedBytes::key, Arrays::compareUnsigned));
+        return kept.iterator();
+    }
+
+    /** Whether the rows are computed from a state, and so hold only for its head. */
+    boolean dependsOnHead() {
+        return tables.isPresent() || plan.isPresent();
+    }
+
+    /** The rows again, for a load that is small enough to start again after a schema change. */
+    Optional<List<Row>> rowsForRetry() {
+        if (isLarge || rowCount > RETRY_ROWS_MAX || tables.isPresent()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                partsForRetry.stream()
+                        .flatMap(part ->
+                                switch (part) {
+                                    case Row row -> Stream.of(row);
+                                    case RowBatch batch ->
+                                            IntStream.range(0, batch.size()).mapToObj(batch::row);
+                                })
+                        .toList());
+    }
+
+    SourceLocations locations() {
+        return plan.map(LoadPlan::locations).orElse(locations);
+    }
+
+    LoadedRows.Mode mode() {
+        return request.mode() == LoadRequest.Mode.SYNC
+                        && tables.isEmpty()
+                        && !request.sources().isEmpty()
+                ? new LoadedRows.Mode.Sync(request.sources().getFirst().name() + ":1")
+                : new LoadedRows.Mode.Load();
     }
 
     Optional<Schema> migration() {
         return plan.flatMap(LoadPlan::migration).map(Schemas.Plan::result);
     }
 
-    /** The changes by type, or for tables by label. */
-    Counts counts(LoadWriter writer) {
-        return joined.map(JoinedRows::counts).orElseGet(writer::counts);
+    /** Begins a check of the rows. The result must see each change, for {@link #reported}. */
+    Consumer<RowChange> counter() {
+        deleted = new Counts.Tally();
+        return change -> {
+            if (joined.isPresent() && change.isWritten() && !change.exists()) {
+                deleted.add(
+                        JoinedRows.countedAs(OpenRow.of(Objects.requireNonNull(change.before()))),
+                        Change.Kind.DELETED);
+            }
+        };
     }
 
-    void deleted(Map<Integer, Object> row) {
-        joined.ifPresent(rows -> rows.count(OpenRow.of(row), Change.Kind.DELETED));
+    /** The changes by type, or for tables by label. */
+    Counts reported(Counts byType) {
+        return joined.map(rows -> rows.counts().plus(deleted.counts())).orElse(byType);
     }
 
     byte[] digest() {
@@ -234,6 +249,9 @@ final class LoadInput implements AutoCloseable {
         RowBatch last = null;
         boolean hasBadRow = false;
         for (var part = source.nextPart(); part.isPresent(); part = source.nextPart()) {
+            if (!isLarge && rowCount <= RETRY_ROWS_MAX) {
+                partsForRetry.add(part.get());
+            }
             switch (part.get()) {
                 case Row row -> {
                     hasBadRow |= row instanceof Row.BadRow;
@@ -258,7 +276,6 @@ final class LoadInput implements AutoCloseable {
         if (request.idempotencyKey().isPresent()) {
             IdempotencyRecord.update(digest, row);
         }
-        addPendingBatches();
         add(row);
         edges += row instanceof Row.EdgeRow ? 1 : 0;
         if (++rowCount % PROGRESS_ROWS == 0 || bytesRead() - reportedBytes > PROGRESS_BYTES) {
@@ -273,66 +290,62 @@ final class LoadInput implements AutoCloseable {
         rowCount += batch.size();
         edges += batch.isOfEdges() ? batch.size() : 0;
         progress();
-        tables.ifPresentOrElse(
-                each -> each.add(batch, locations.number(batch.file())),
-                () -> pendingBatches.add(batch));
-        pendingBytes += RowValidator.bytes(batch);
-        isLarge =
-                isLarge
-                        || validator.bytes() + pendingBytes
-                                > graphContext.loads().transactionBytes();
-        if (isLarge) {
-            addPendingBatches();
+        int file = locations.number(batch.file());
+        if (tables.isPresent()) {
+            tables.get().add(batch, file);
+            grow(TransactionSink.bytes(batch.size(), 0, batch.bytes()));
+            return;
         }
-    }
-
-    /** A transaction needs the rows as objects, and a bulk load does not. */
-    private void addPendingBatches() {
-        for (RowBatch batch : pendingBatches) {
-            sortIfLarge();
-            BatchEncoder encoder =
-                    isLarge && !actorIds.appliesTo(batch)
-                            ? BatchEncoder.of(batch, rowMapper, request.mode(), ids).orElse(null)
-                            : null;
-            int file = locations.number(batch.file());
-            for (int row = 0; row < batch.size(); row++) {
-                if (encoder == null || !encoder.add(row, file, sorter)) {
-                    add(batch.row(row));
-                }
+        BatchEncoder encoder =
+                actorIds.appliesTo(batch)
+                        ? null
+                        : BatchEncoder.of(batch, rowMapper, request.mode(), ids).orElse(null);
+        BiConsumer<byte[], byte[]> records = this::add;
+        for (int row = 0; row < batch.size(); row++) {
+            if (encoder == null || !encoder.add(row, file, records)) {
+                add(batch.row(row));
             }
         }
-        pendingBatches.clear();
-        pendingBytes = 0;
     }
 
     private void add(Row row) {
         validator.add(identities.identified(actorIds.mapped(row)));
-        if (!isLarge && rowsForRetry.size() < RETRY_ROWS_MAX) {
-            rowsForRetry.add(row);
-        }
-        sortIfLarge();
     }
 
-    /** Reports the steps of the writer as rows. */
+    private void add(TypedRow row) {
+        add(SortKeys.of(row.ref()), LoadedRow.value(row, rowMapper.of(row.ref())));
+    }
+
+    private void add(byte[] key, byte[] value) {
+        if (isLarge) {
+            sorter.add(key, value);
+        } else {
+            kept.add(new KeyedBytes(key, value));
+            grow(TransactionSink.bytes(1, key.length, value.length));
+        }
+    }
+
+    private void grow(long more) {
+        bytes += more;
+        if (!isLarge && bytes > graphContext.loads().transactionBytes()) {
+            isLarge = true;
+            kept.forEach(record -> sorter.add(record.key(), record.value()));
+            kept.clear();
+            partsForRetry.clear();
+        }
+    }
+
+    /** Reports the steps of the checker as rows. */
     void written(long steps) {
+        if (plan.isPresent()) {
+            plan.get().written(steps);
+            return;
+        }
         request.progress()
                 .written(
                         (long) (rowCount * Math.min(1, steps / (rowCount + edges + 1.0))),
                         rowCount,
                         reportedBytes);
-    }
-
-    void add(Change change) {
-        validator.add(change);
-        sortIfLarge();
-    }
-
-    private void sortIfLarge() {
-        isLarge = isLarge || validator.bytes() > graphContext.loads().transactionBytes();
-        if (isLarge) {
-            rowsForRetry.clear();
-            validator.take(this::sort);
-        }
     }
 
     void progress() {
@@ -341,43 +354,17 @@ final class LoadInput implements AutoCloseable {
     }
 
     private long bytesRead() {
-        long bytes = 0;
-        for (RowSource source : request.sources()) {
-            bytes += source.bytesRead();
-        }
-        return bytes;
-    }
-
-    void sort(TypedRow row) {
-        sorter.add(LoadedRow.key(row.ref()), LoadedRow.value(row, rowMapper.of(row.ref())));
-    }
-
-    /** The source location for rows that a sync deletes; empty in other modes. */
-    Optional<String> sync() {
-        return request.mode() == LoadRequest.Mode.SYNC && tables.isEmpty()
-                ? request.sources().stream().findFirst().map(source -> source.name() + ":1")
-                : Optional.empty();
+        return request.sources().stream().mapToLong(RowSource::bytesRead).sum();
     }
 
     CommitRequest commit() {
-        return commit(Optional.empty(), Optional.empty());
-    }
-
-    CommitRequest commit(Optional<CommitTimestamp> ifHead, Optional<Counts> counts) {
         return new CommitRequest(
                 request.branch(),
-                ifHead,
                 request.message(),
                 request.actor(),
                 request.idempotencyKey(),
-                statement
-                        .map(each ->
-                                IdempotencyRecord.digestOfStatement(request.branch(), each.text()))
-                        .orElseGet(this::digest),
-                TransactionOptions.TIMEOUT_MAX,
-                statement.map(Statement::reads),
-                epoch,
-                counts);
+                digest(),
+                TransactionOptions.TIMEOUT_MAX);
     }
 
     @Override

@@ -1,6 +1,8 @@
 package dev.hedgerow.graph.load;
 
 import dev.hedgerow.disk.KeyedBytes;
+import dev.hedgerow.graph.commit.SourceLocations;
+import dev.hedgerow.graph.load.rows.LoadSorter;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.BranchSnapshot;
 import dev.hedgerow.schema.Schemas;
@@ -45,6 +47,6 @@ public interface LoadPlan {
 
     SourceLocations locations();
 
-    /** Receives the progress of {@link LoadWriter}, and can throw to end the load. */
+    /** Receives the progress of {@link ChangeChecker}, and can throw to end the load. */
     void written(long steps);
 }

@@ -1,78 +1,68 @@
 package dev.hedgerow.graph.load;
 
+import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowSource;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.Dataset;
 import dev.hedgerow.graph.FirstLoad;
-import dev.hedgerow.graph.IdempotencyKey;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.MergePreview;
-import dev.hedgerow.graph.Statement;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.graph.WriteOutcome.Committed;
 import dev.hedgerow.graph.branch.ChangePage;
-import dev.hedgerow.graph.storage.BranchKeys;
-import dev.hedgerow.graph.storage.BranchOverlay;
+import dev.hedgerow.graph.commit.ChangeChecker;
+import dev.hedgerow.graph.commit.ChangeSink;
+import dev.hedgerow.graph.commit.CheckOptions;
+import dev.hedgerow.graph.commit.CheckedChanges;
+import dev.hedgerow.graph.commit.Committer;
+import dev.hedgerow.graph.commit.ListedChanges;
+import dev.hedgerow.graph.commit.LockedBranch;
+import dev.hedgerow.graph.commit.RowChange;
+import dev.hedgerow.graph.commit.TargetBranch;
+import dev.hedgerow.graph.commit.TransactionSink;
+import dev.hedgerow.graph.load.rows.LoadSorter;
+import dev.hedgerow.graph.load.rows.LoadedRows;
+import dev.hedgerow.graph.load.rows.RankedRows;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.BranchSnapshot;
-import dev.hedgerow.graph.storage.CommitCodec;
-import dev.hedgerow.graph.storage.CommitRequest;
-import dev.hedgerow.graph.storage.CommitWriter;
 import dev.hedgerow.graph.storage.ErasedRows;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.IdempotencyRecord;
-import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.graph.storage.WriteRejected;
-import dev.hedgerow.graph.write.Committer;
 import dev.hedgerow.graph.write.LoadViolations;
-import dev.hedgerow.graph.write.ReadCheck;
-import dev.hedgerow.graph.write.RowValidator;
-import dev.hedgerow.graph.write.TypedRow;
-import dev.hedgerow.graph.write.TypedRows;
-import dev.hedgerow.graph.write.UpdateBatch;
-import dev.hedgerow.graph.write.Writer;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.schema.OpenRow;
-import dev.hedgerow.store.BulkLoad;
-import dev.hedgerow.store.Store.Outcome;
 import dev.hedgerow.store.Transaction;
-import java.util.HashSet;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Loads rows into a branch as one commit, and chooses the path for that. The {@linkplain
- * dev.hedgerow.graph.load package} describes the protocol.
+ * Loads rows into a branch as one commit. The {@linkplain dev.hedgerow.graph.load package}
+ * describes the protocol.
  *
- * <p>The size of a load is unknown until its sources end, and they can be read only once. So {@link
- * LoadInput} buffers rows as a transaction needs them, and moves them to an external sort when they
- * exceed {@code transactionBytes}. Then {@link #write} takes one of four paths:
+ * <p>The sorted rows of the {@link LoadInput} pass one {@link #check}, into one of three sinks:
  *
  * <ul>
- *   <li>{@link #commitSmall}: an ordinary transaction.
- *   <li>{@link #commitSmallTables}: a plan, or the tables of an open graph, are joined with the
- *       head, and a transaction commits the result if that is still the head.
- *   <li>{@link #commitLarge}: a bulk load under a lock, published by a small transaction.
- *   <li>{@link #dryRun}: the checks of a large load without lock and writes, for a preview, and for
- *       a load with an invalid row, so that one answer has all its problems.
+ *   <li>{@link #inTransaction}, if they fit into one.
+ *   <li>{@link #inBulk}: a bulk load under a lock, published by a small transaction.
+ *   <li>{@link #dryRun}: none, for a preview, and for a load with an invalid row, so that one
+ *       answer has all its problems.
  * </ul>
- *
- * <p>The changes of a Cypher statement take the same paths, with a read set that the commit
- * validates.
  */
 public final class Loader {
     /** The maximum number of listed invalid lines. */
     public static final int VIOLATIONS_MAX = LoadInput.VIOLATIONS_MAX;
 
     private static final int TABLE_ATTEMPTS = 3;
+    private static final ChangePage.Sink NO_PAGE = (_, _, _, _) -> {};
 
     private final GraphContext graphContext;
     private final Committer committer;
@@ -116,143 +106,170 @@ public final class Loader {
             try {
                 return write(input);
             } catch (Committer.SchemaChanged moved) {
-                if (!mayRetry
-                        || input.isLarge
-                        || input.rowCount > LoadInput.RETRY_ROWS_MAX
-                        || input.tables.isPresent()) {
-                    throw schemaChanged();
-                }
-                rows = input.rowsForRetry;
+                rows =
+                        input.rowsForRetry()
+                                .filter(_ -> mayRetry)
+                                .orElseThrow(Loader::schemaChanged);
             }
-        } catch (WriteRejected rejected) {
-            return rejected.outcome();
         }
         return load(request.withSources(List.of(RowSource.of("load", rows))), false);
     }
 
-    /** See {@code Graph.commit}. */
-    public WriteOutcome commit(Statement.Write write) {
-        var request =
-                new LoadRequest(
-                        write.branch(),
-                        List.of(),
-                        write.message(),
-                        write.actor(),
-                        write.idempotencyKey(),
-                        (_, _) -> {});
-        RowMapper rowMapper = graphContext.rows(write.schemaVersion());
-        try (var input =
-                new LoadInput(
-                        graphContext,
-                        datasetsOfBranch,
-                        request,
-                        Optional.of(write.statement()),
-                        rowMapper,
-                        false)) {
-            input.epoch = OptionalLong.of(write.epoch());
-            if (write.batch().isPresent()) {
-                return new BatchCommit(graphContext, input.commit(), write.schemaVersion())
-                        .run((UpdateBatch) write.batch().get());
-            }
-            write.changes().forEach(input::add);
-            return write(input);
-        } catch (Committer.SchemaChanged moved) {
-            return new WriteOutcome.Conflict(
-                    new Writer(graphContext).head(write.branch()), List.of(), true);
-        } catch (WriteRejected rejected) {
-            return rejected.outcome();
-        }
-    }
-
     private WriteOutcome write(LoadInput input) {
-        Violations violations = input.validator.violations();
-        if (!violations.isEmpty()) {
-            return input.statement.isPresent() ? violations.rejected() : dryRun(input);
+        if (!input.validator.violations().isEmpty()) {
+            return dryRun(input, NO_PAGE);
         }
-        if (input.tables.isEmpty() && input.plan.isEmpty() && !input.isLarge) {
-            return commitSmall(input);
-        }
-        WriteOutcome outcome =
-                (input.isLarge ? Optional.<WriteOutcome>empty() : commitSmallTables(input))
-                        .orElseGet(() -> commitLarge(input));
-        // These paths check the rows before a transaction sees the idempotency key, and a
-        // repetition finds its own rows: an insert exists already, and an ifVersion is outdated.
-        return input.request
-                .idempotencyKey()
-                .filter(_ -> input.statement.isEmpty() && !(outcome instanceof Committed))
-                .<WriteOutcome>flatMap(key -> replay(key, input.digest()))
-                .orElse(outcome);
-    }
-
-    /**
-     * Empty if the changes are too large for a transaction, or if other commits keep coming first.
-     */
-    private Optional<WriteOutcome> commitSmallTables(LoadInput input) {
-        for (int attempt = 0; attempt < (input.plan.isEmpty() ? TABLE_ATTEMPTS : 1); attempt++) {
-            var changes =
-                    new RowValidator(input.rowMapper, input.ids, Optional.empty(), VIOLATIONS_MAX);
-            long bytesMax = graphContext.loads().transactionBytes();
-            WriteOutcome checked =
-                    dryRun(
-                            input,
-                            (ref, _, _, change) -> {
-                                // The transaction retires the ids itself.
-                                if (changes.bytes() <= bytesMax
-                                        && !input.rowMapper.typeName(ref).equals(OpenRow.RETIRED)) {
-                                    changes.add(change.get());
-                                }
-                            });
-            if (!(checked instanceof Committed(CommitTimestamp head, Counts counts, _))) {
-                return Optional.of(checked);
-            }
-            if (changes.bytes() > bytesMax || input.migration().isPresent()) {
-                break;
-            }
-            WriteOutcome outcome =
-                    committer.commit(
-                            input.commit(Optional.of(head), Optional.of(counts)),
-                            changes.rows().deletionsFirst());
-            if (!(outcome instanceof WriteOutcome.Conflict)) {
-                return Optional.of(outcome);
-            }
-        }
-        return Optional.empty();
-    }
-
-    /**
-     * The outcome of an earlier request with the same idempotency key.
-     *
-     * @param statement its text, as in {@link Statement}
-     */
-    public Optional<Committed> replay(IdempotencyKey key, String branch, String statement) {
-        return replay(key, IdempotencyRecord.digestOfStatement(branch, statement));
-    }
-
-    private Optional<Committed> replay(IdempotencyKey key, byte[] digest) {
+        WriteOutcome outcome;
         try {
-            Outcome<Committed> outcome =
-                    graphContext
-                            .store()
-                            .transact(
-                                    graphContext.options(Optional.of(key)),
-                                    _ -> {
-                                        throw new NotFound();
-                                    });
-            return outcome instanceof Outcome.Replayed<Committed>(byte[] bytes, var commit)
-                    ? Optional.of(IdempotencyRecord.committed(bytes, digest, commit))
-                    : Optional.empty();
-        } catch (NotFound _) {
+            outcome = inTransaction(input).orElseGet(() -> inBulk(input));
+        } catch (WriteRejected rejected) {
+            outcome = rejected.outcome();
+        }
+        // Rows can be checked before a transaction sees the idempotency key, and a repetition
+        // finds its own rows: an insert exists already, and an ifVersion is outdated.
+        return outcome instanceof Committed
+                ? outcome
+                : input.request
+                        .idempotencyKey()
+                        .<WriteOutcome>flatMap(key -> committer.replay(key, input.digest()))
+                        .orElse(outcome);
+    }
+
+    /**
+     * Empty if the changes are too large, or if other commits keep coming before those that depend
+     * on the head.
+     */
+    private Optional<WriteOutcome> inTransaction(LoadInput input) {
+        int attempts = input.isLarge ? 0 : input.plan.isEmpty() ? TABLE_ATTEMPTS : 1;
+        try {
+            for (int attempt = 0; attempt < attempts; attempt++) {
+                WriteOutcome outcome = attemptTransaction(input);
+                if (!(outcome instanceof WriteOutcome.Conflict && input.dependsOnHead())) {
+                    return Optional.of(outcome);
+                }
+            }
+            return Optional.empty();
+        } catch (TransactionSink.TooLarge _) {
             return Optional.empty();
         }
     }
 
-    /** No earlier request had the idempotency key. */
-    private static final class NotFound extends RuntimeException {
-        private static final long serialVersionUID = 1;
-
-        NotFound() {
-            super("no earlier request", null, false, false);
+    private WriteOutcome attemptTransaction(LoadInput input) {
+        var records = new ArrayList<KeyedBytes>();
+        long bytesMax = graphContext.loads().transactionBytes();
+        CommitTimestamp head;
+        try (var open =
+                BranchSnapshot.open(graphContext, new ViewAddress.Head(input.request.branch()))) {
+            Committer.requireSchema(open.branch(), input.rowMapper.schema().version());
+            head = open.layers().head();
+            var violations = new LoadViolations(VIOLATIONS_MAX);
+            Optional<LoadSorter> sorter = input.sorter(open, violations);
+            if (!violations.isEmpty()) {
+                // The other problems come from the same state, in which the join has failed.
+                var _ =
+                        check(
+                                input,
+                                open,
+                                sorter,
+                                new ListedChanges(input.rowMapper, NO_PAGE),
+                                violations);
+                return violations.rejected();
+            }
+            if (input.plan.filter(plan -> plan.prepare(open)).isPresent()) {
+                throw new TransactionSink.TooLarge();
+            }
+            long bytes = 0;
+            for (var sorted = sorter.map(LoadSorter::sorted).orElseGet(input::sorted);
+                    sorted.hasNext(); ) {
+                records.add(sorted.next());
+                bytes += records.getLast().value().length;
+                if (bytes > bytesMax) {
+                    throw new TransactionSink.TooLarge();
+                }
+            }
         }
+        return commit(
+                input,
+                (tx, branch) -> {
+                    Committer.requireSchema(branch, input.rowMapper.schema().version());
+                    if (input.dependsOnHead()) {
+                        committer.requireHead(tx, branch, head);
+                    }
+                    var target =
+                            TargetBranch.in(
+                                    tx, graphContext, branch, records.size(), input.locations());
+                    return check(
+                            input,
+                            target,
+                            new TransactionSink(target.state(), bytesMax),
+                            new LoadViolations(VIOLATIONS_MAX),
+                            Optional.empty(),
+                            records);
+                });
+    }
+
+    private WriteOutcome inBulk(LoadInput input) {
+        Checked checked;
+        long epoch;
+        WriteOutcome outcome;
+        String name = input.request.branch();
+        try (var locked =
+                new LockedBranch(graphContext, name, input.rowMapper.schema().version())) {
+            checked =
+                    check(
+                            input,
+                            locked.snapshot(),
+                            locked.newSink(),
+                            new LoadViolations(VIOLATIONS_MAX));
+            epoch = ErasedRows.epoch(locked.snapshot().now(), graphContext.id());
+            locked.finish();
+            outcome =
+                    commit(
+                            input,
+                            (_, branch) -> {
+                                locked.requireSame(branch);
+                                return checked.changes();
+                            });
+        }
+        if (checked.firstLoad().isPresent()
+                && outcome instanceof Committed done
+                && !done.replayed()) {
+            graphContext
+                    .firstLoads()
+                    .committed(
+                            new FirstLoad(
+                                    graphContext.id(),
+                                    name,
+                                    done.commit(),
+                                    epoch,
+                                    done.counts().total(),
+                                    checked.firstLoad().get(),
+                                    input.request.progress()));
+        }
+        return outcome;
+    }
+
+    private WriteOutcome commit(LoadInput input, Committer.Attempt changes) {
+        return committer.commit(
+                input.commit(),
+                new Committer.Attempt() {
+                    @Override
+                    public CheckedChanges check(Transaction tx, BranchRecord branch) {
+                        return changes.check(tx, branch);
+                    }
+
+                    @Override
+                    public Counts reported(Counts stored) {
+                        return input.reported(stored);
+                    }
+
+                    @Override
+                    public int adoptSchema(Transaction tx, BranchRecord branch) {
+                        return input.plan
+                                .map(plan -> plan.adoptSchema(tx, branch))
+                                .orElse(branch.schemaVersion());
+                    }
+                });
     }
 
     private static HedgerowException schemaChanged() {
@@ -272,31 +289,89 @@ public final class Loader {
         }
     }
 
-    private WriteOutcome dryRun(LoadInput input) {
-        return dryRun(input, (_, _, _, _) -> {});
-    }
-
     /** Checks all rows, and writes nothing. A valid load gets the head as its commit. */
     private WriteOutcome dryRun(LoadInput input, ChangePage.Sink page) {
-        input.validator.take(input::sort);
         Violations violations = input.validator.violations();
         boolean isInvalid = !violations.isEmpty();
         try (var open =
-                        BranchSnapshot.open(
-                                graphContext, new ViewAddress.Head(input.request.branch()));
-                var writer =
-                        writer(
-                                new ListedChanges(input.rowMapper, open.layers(), page),
-                                open,
-                                input,
-                                violations)) {
-            var _ = input.write(writer, open, violations);
-            return isInvalid
-                    ? violations.rejected()
-                    : rejection(writer, open.layers(), violations)
-                            .orElseGet(() ->
-                                    new Committed(
-                                            open.layers().head(), input.counts(writer), false));
+                BranchSnapshot.open(graphContext, new ViewAddress.Head(input.request.branch()))) {
+            Committer.requireSchema(open.branch(), input.rowMapper.schema().version());
+            Checked checked =
+                    check(input, open, new ListedChanges(input.rowMapper, page), violations);
+            return new Committed(
+                    open.layers().head(), input.reported(checked.changes().counts()), false);
+        } catch (WriteRejected rejected) {
+            return isInvalid ? violations.rejected() : rejected.outcome();
+        }
+    }
+
+    private record Checked(CheckedChanges changes, Optional<RankedRows> firstLoad) {}
+
+    /** Checks the rows against a snapshot. A first load sorts them faster. */
+    private Checked check(
+            LoadInput input, BranchSnapshot open, ChangeSink sink, Violations violations) {
+        return check(input, open, input.sorter(open, violations), sink, violations);
+    }
+
+    private Checked check(
+            LoadInput input,
+            BranchSnapshot open,
+            Optional<LoadSorter> sorter,
+            ChangeSink sink,
+            Violations violations) {
+        Optional<RankedRows> first =
+                sorter.filter(_ -> open.branch().pendingVersion() == 0)
+                        .flatMap(each -> each.ranked(open.layers()));
+        RowMapper rows =
+                input.migration()
+                        .map(RowMapper::new)
+                        .orElseGet(() -> graphContext.rows(open.branch()));
+        var target = TargetBranch.scanned(open.layers(), rows, input.locations());
+        return new Checked(
+                check(
+                        input,
+                        target,
+                        sink,
+                        violations,
+                        first,
+                        () -> sorter.map(LoadSorter::sorted).orElseGet(input::sorted)),
+                first);
+    }
+
+    /**
+     * @param sorted the records, unless they are a first load
+     * @throws WriteRejected after a violation, or a failed {@code ifVersion}
+     */
+    private CheckedChanges check(
+            LoadInput input,
+            TargetBranch target,
+            ChangeSink sink,
+            Violations violations,
+            Optional<RankedRows> first,
+            Iterable<KeyedBytes> sorted) {
+        CheckOptions options =
+                CheckOptions.direct()
+                        .withUnread(input.validator.unread())
+                        .withProgress(input::written);
+        try (var rows = new LoadedRows(target, graphContext.loads(), input.mode(), violations);
+                var checker =
+                        new ChangeChecker(
+                                graphContext,
+                                target,
+                                sink,
+                                violations,
+                                first.map(each -> options.withTargetOrder(each::targets))
+                                        .orElse(options))) {
+            Consumer<RowChange> out = input.counter().andThen(checker::add);
+            first.ifPresentOrElse(
+                    each -> rows.join(each, out), () -> rows.join(sorted.iterator(), out));
+            CheckedChanges changes = checker.finish();
+            if (!rows.outdated().isEmpty()) {
+                throw new WriteRejected(
+                        new WriteOutcome.Conflict(target.state().head(), rows.outdated()));
+            }
+            WriteRejected.unlessEmpty(violations);
+            return changes;
         }
     }
 
@@ -311,7 +386,6 @@ public final class Loader {
                         graphContext,
                         datasetsOfBranch,
                         request,
-                        Optional.empty(),
                         graphContext.rows(version),
                         isLarge);
         try {
@@ -321,199 +395,5 @@ public final class Loader {
             input.close();
             throw e;
         }
-    }
-
-    private WriteOutcome commitSmall(LoadInput input) {
-        assert !input.isLarge : "a transaction would commit only the rows that are not yet sorted";
-        TypedRows typed = input.validator.rows();
-        var refs = new HashSet<Ref>();
-        // A statement has one change for each entity.
-        if (input.statement.isEmpty()
-                && !typed.list().stream().map(TypedRow::ref).allMatch(refs::add)) {
-            return dryRun(input);
-        }
-        WriteOutcome outcome = committer.commit(input.commit(), typed.deletionsFirst());
-        // A transaction leaves out a node that lacks a property, and then rejects its relationships
-        // too.
-        return outcome instanceof WriteOutcome.Rejected
-                        && input.statement.isEmpty()
-                        && dryRun(input) instanceof WriteOutcome.Rejected all
-                ? all
-                : outcome;
-    }
-
-    private LoadWriter writer(
-            BulkLoadSink target, BranchSnapshot open, LoadInput input, Violations violations) {
-        requireSameBranchAndSchema(open.branch(), open.branch(), input);
-        var _ = input.plan.map(plan -> plan.prepare(open));
-        return new LoadWriter(
-                target,
-                open.layers(),
-                input.migration()
-                        .map(RowMapper::new)
-                        .orElseGet(() -> graphContext.rows(open.branch())),
-                graphContext,
-                new LoadWriter.Input(
-                        input.plan.map(LoadPlan::locations).orElse(input.locations),
-                        input.sync(),
-                        input.validator.unread(),
-                        input.plan.isPresent() ? input.plan.get()::written : input::written,
-                        input::deleted,
-                        Optional.empty()),
-                violations);
-    }
-
-    private static Optional<WriteOutcome> rejection(
-            LoadWriter writer, BranchOverlay branchOverlay, Violations violations) {
-        if (!writer.outdated().isEmpty()) {
-            return Optional.of(new WriteOutcome.Conflict(branchOverlay.head(), writer.outdated()));
-        }
-        return violations.isEmpty() ? Optional.empty() : Optional.of(violations.rejected());
-    }
-
-    /**
-     * The order of the resources matters: what is read after the lock stays true until the commit.
-     */
-    private WriteOutcome commitLarge(LoadInput input) {
-        BranchRecord branch;
-        try (var now = graphContext.store().snapshot()) {
-            branch = BranchRecord.read(now, graphContext.id(), input.request.branch());
-        }
-        var space = new BranchKeys(graphContext.id(), branch.number());
-        var violations = new LoadViolations(VIOLATIONS_MAX);
-        Optional<RankedRows> first;
-        long epoch;
-        WriteOutcome outcome;
-        try (BulkLoad load = graphContext.store().bulkLoad(space.loaded());
-                var open = BranchSnapshot.open(graphContext, new ViewAddress.Head(branch.name()));
-                var writer =
-                        writer(BulkLoadSink.of(load, open.layers()), open, input, violations)) {
-            assert !load.begun().isAfter(open.now().stamp())
-                    : "the branch was read before it was locked";
-            requireSameBranchAndSchema(open.branch(), branch, input);
-            first = input.write(writer, open, violations);
-            epoch = ErasedRows.epoch(open.now(), graphContext.id());
-            Optional<WriteOutcome> rejection = rejection(writer, open.layers(), violations);
-            if (rejection.isPresent()) {
-                return readConflict(branch, input).orElse(rejection.get());
-            }
-            load.finish();
-            outcome = publish(load, writer, branch, input);
-        }
-        if (first.isPresent() && outcome instanceof Committed done && !done.replayed()) {
-            graphContext
-                    .firstLoads()
-                    .committed(
-                            new FirstLoad(
-                                    graphContext.id(),
-                                    branch.name(),
-                                    done.commit(),
-                                    epoch,
-                                    done.counts().total(),
-                                    first.get(),
-                                    input.request.progress()));
-        }
-        return outcome;
-    }
-
-    /**
-     * The conflict of a statement with later commits. Rows that it computed from old data can break
-     * a rule only because of them, so it has to run again.
-     */
-    private Optional<WriteOutcome> readConflict(BranchRecord branch, LoadInput input) {
-        if (input.statement.isEmpty()) {
-            return Optional.empty();
-        }
-        var reads = input.statement.get().reads();
-        try {
-            return graphContext
-                    .store()
-                    .transact(tx -> {
-                        ReadCheck.check(tx, graphContext, branch, input.rowMapper, reads);
-                        return Optional.empty();
-                    });
-        } catch (WriteRejected conflict) {
-            return Optional.of(conflict.outcome());
-        }
-    }
-
-    private static void requireSameBranchAndSchema(
-            BranchRecord now, BranchRecord branch, LoadInput input) {
-        if (now.number() != branch.number()) {
-            throw HedgerowException.of(
-                    Failure.BRANCH_NOT_FOUND,
-                    "The branch '%s' was deleted during the load; nothing was written"
-                            .formatted(branch.name()));
-        }
-        if (now.schemaVersion() != input.rowMapper.schema().version()) {
-            throw new Committer.SchemaChanged(now.schemaVersion());
-        }
-    }
-
-    private WriteOutcome publish(
-            BulkLoad load, LoadWriter writer, BranchRecord branch, LoadInput input) {
-        CommitRequest commit = input.commit();
-        var options = graphContext.options(commit.idempotencyKey()).withTimeout(commit.timeout());
-        Counts counts = input.counts(writer);
-        Outcome<Optional<CommitTimestamp>> outcome =
-                graphContext
-                        .store()
-                        .transact(
-                                options,
-                                tx -> {
-                                    Optional<CommitTimestamp> unchanged =
-                                            publish(tx, load, writer, branch, input);
-                                    var idempotencyRecord =
-                                            new IdempotencyRecord(
-                                                    commit.digest(), counts, unchanged);
-                                    tx.setIdempotentResult(idempotencyRecord.encode());
-                                    return unchanged;
-                                });
-        return switch (outcome) {
-            case Outcome.Committed<Optional<CommitTimestamp>>(
-                            var unchanged,
-                            CommitTimestamp commitTimestamp) ->
-                    new Committed(unchanged.orElse(commitTimestamp), counts, false);
-            case Outcome.Replayed<Optional<CommitTimestamp>>(
-                            byte[] bytes,
-                            CommitTimestamp commitTimestamp) ->
-                    IdempotencyRecord.committed(bytes, commit.digest(), commitTimestamp);
-        };
-    }
-
-    /** Publishes the load as a commit. If it changes nothing, returns the head instead. */
-    private Optional<CommitTimestamp> publish(
-            Transaction tx,
-            BulkLoad load,
-            LoadWriter writer,
-            BranchRecord branch,
-            LoadInput input) {
-        BranchRecord now = BranchRecord.read(tx, graphContext.id(), branch.name());
-        requireSameBranchAndSchema(now, branch, input);
-        input.statement.ifPresent(statement ->
-                ReadCheck.check(tx, graphContext, now, input.rowMapper, statement.reads()));
-        if (writer.counts().total() == 0) {
-            return Optional.of(BranchOverlay.snapshot(graphContext, now, tx).head());
-        }
-        assert writer.outdated().isEmpty() : "a load with a failed ifVersion is published";
-        assert load.rows() >= writer.counts().total()
-                : "the load counts more changes than it has written";
-        tx.publish(load);
-        writer.deltas().forEach(tx::add);
-        var head =
-                new CommitCodec.Head(
-                        input.request.actor(),
-                        input.request.message(),
-                        Optional.empty(),
-                        input.plan
-                                .map(plan -> plan.adoptSchema(tx, now))
-                                .orElse(branch.schemaVersion()));
-        var space = new BranchKeys(graphContext.id(), branch.number());
-        new CommitWriter(graphContext, tx, space)
-                .writeLoaded(
-                        writer.annotations().report(head, writer.counts()),
-                        writer.counts(),
-                        load.begun());
-        return Optional.empty();
     }
 }

@@ -1,7 +1,7 @@
 package dev.hedgerow.graph.merge;
 
 import dev.hedgerow.graph.conversion.SchemaHistory;
-import dev.hedgerow.graph.load.JoinedRow;
+import dev.hedgerow.graph.load.tables.JoinedRow;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.schema.Constraint;
 import dev.hedgerow.schema.EdgeType;

@@ -1,33 +1,30 @@
 package dev.hedgerow.graph.merge;
 
-import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.MergeOutcome;
 import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest;
-import dev.hedgerow.graph.branch.DeletedAnnotations;
-import dev.hedgerow.graph.load.BulkLoadSink;
-import dev.hedgerow.graph.load.ListedChanges;
-import dev.hedgerow.graph.load.LoadWriter;
-import dev.hedgerow.graph.load.SourceLocations;
+import dev.hedgerow.graph.commit.BulkSink;
+import dev.hedgerow.graph.commit.ChangeSink;
+import dev.hedgerow.graph.commit.CheckOptions;
+import dev.hedgerow.graph.commit.CheckedChanges;
+import dev.hedgerow.graph.commit.ListedChanges;
+import dev.hedgerow.graph.commit.SourceLocations;
+import dev.hedgerow.graph.commit.TargetBranch;
+import dev.hedgerow.graph.load.rows.LoadedRows;
 import dev.hedgerow.graph.merge.MergeAttempt.Task;
 import dev.hedgerow.graph.migration.MergeSchemas;
 import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.BranchRecord;
-import dev.hedgerow.graph.storage.CommitWriter;
 import dev.hedgerow.graph.storage.GraphContext;
-import dev.hedgerow.graph.write.UnreadRows;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HeapBudget;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.store.BulkLoad;
-import dev.hedgerow.store.Key;
 import dev.hedgerow.store.Transaction;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -70,11 +67,7 @@ final class BulkMerge {
             MergeTarget target = snapshots.target(task.request().into()).at(graphContext, into);
             var attempt = new MergeAttempt(graphContext, task, target, listing);
             try (var changes = attempt.previewed(listing)) {
-                var _ =
-                        compute(
-                                attempt,
-                                new ListedChanges(attempt.sides.rows(), target.ours(), changes),
-                                _ -> {});
+                var _ = compute(attempt, new ListedChanges(attempt.sides.rows(), changes), _ -> {});
                 return attempt.preview(changes);
             }
         }
@@ -111,57 +104,39 @@ final class BulkMerge {
             }
             var attempt = new MergeAttempt(graphContext, task, target, MergePreview.Page.FIRST);
             MergeCommit.checkHeads(target.ours(), attempt.source.theirs(), request);
-            Result result = compute(attempt, BulkLoadSink.of(load, target.ours()), progress);
+            CheckedChanges result = compute(attempt, new BulkSink(load, target.ours()), progress);
             attempt.requireCommit(result.counts().total() > 0);
             load.finish();
             return MergeCommit.run(
-                    graphContext,
-                    request,
-                    digest,
-                    tx -> publish(tx, attempt, request, load, result));
+                    graphContext, request, digest, tx -> publish(tx, attempt, request, result));
         } catch (MergeCommit.MergeAborted mergeAborted) {
             return mergeAborted.outcome();
         }
     }
 
-    /**
-     * The result of a merge before it is published.
-     *
-     * @param deltas the changes of the branch's row counters
-     */
-    private record Result(Counts counts, Map<Key, Long> deltas, DeletedAnnotations annotations) {}
-
-    private Result compute(
-            MergeAttempt attempt, BulkLoadSink sink, MergeRequest.Progress progress) {
+    private CheckedChanges compute(
+            MergeAttempt attempt, ChangeSink sink, MergeRequest.Progress progress) {
         LoadRequest.Limits limits = graphContext.loads();
         MergeSchemas schemas = attempt.sides.schemas();
-        var input =
-                new LoadWriter.Input(
-                        new SourceLocations(),
-                        Optional.empty(),
-                        new UnreadRows(),
-                        progress::at,
-                        _ -> {},
-                        Optional.of(
-                                new LoadWriter.Merge(
-                                        schemas.limits(), schemas::rebuilt, schemas::isRewritten)));
+        CheckOptions options =
+                CheckOptions.derived(
+                                new CheckOptions.NewRules(
+                                        schemas.limits(), schemas::rebuilt, schemas::isRewritten))
+                        .withProgress(progress::at);
         // the sorters spill, so this limits the number of a token's large merges
         long buffers = Math.min(limits.partBytes(), HeapBudget.buffer(BUFFER_SHARE));
         ResourceAccount.current().reserve(buffers);
         try (var rows = new SortedResult(attempt.sides, limits, progress::at)) {
             attempt.resolve(
                     key -> attempt.source.forEachChanged(key.andThen(_ -> rows.step())), rows);
-            try (var writer =
-                    new LoadWriter(
-                            sink,
-                            attempt.target.ours(),
-                            schemas.rows(),
-                            graphContext,
-                            input,
-                            attempt.ofResult())) {
-                writer.write(rows.sorted());
-                return new Result(writer.counts(), writer.deltas(), writer.annotations());
-            }
+            return LoadedRows.check(
+                    graphContext,
+                    TargetBranch.scanned(
+                            attempt.target.ours(), schemas.rows(), new SourceLocations()),
+                    rows.sorted(),
+                    sink,
+                    attempt.ofResult(),
+                    options);
         } finally {
             ResourceAccount.current().release(buffers);
         }
@@ -169,29 +144,14 @@ final class BulkMerge {
 
     /** Publishes the merge as a commit. */
     private MergeCommit.Result publish(
-            Transaction tx,
-            MergeAttempt attempt,
-            MergeRequest request,
-            BulkLoad load,
-            Result result) {
-        assert load.rows() >= result.counts().total()
-                : "the merge counts more changes than it has written";
+            Transaction tx, MergeAttempt attempt, MergeRequest request, CheckedChanges result) {
         MergeSource source = attempt.source;
         BranchRecord into = MergeCommit.same(tx, graphContext, attempt.target.into());
         if (!source.isCurrent(tx) || !source.schema().isCurrent(tx, graphContext, into)) {
             throw new ConcurrentChange();
         }
         MergeCommit.checkHeads(BranchOverlay.of(graphContext, into, tx), source.theirs(), request);
-        var commit = new CommitWriter(graphContext, tx, attempt.target.ours().space());
-        var head = result.annotations().report(source.record(tx, into, true), result.counts());
-        // a new unique rule has entries although no row changes
-        if (load.rows() == 0) {
-            commit.write(head, Counts.NONE, List.of());
-        } else {
-            tx.publish(load);
-            result.deltas().forEach(tx::add);
-            commit.writeLoaded(head, result.counts(), load.begun());
-        }
+        result.publish(tx, source.record(tx, into, true));
         return new MergeCommit.Result(result.counts(), Optional.empty());
     }
 }

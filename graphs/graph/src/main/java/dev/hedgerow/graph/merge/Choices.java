@@ -11,7 +11,7 @@ import dev.hedgerow.graph.MergeConflict.Choice;
 import dev.hedgerow.graph.Node;
 import dev.hedgerow.graph.branch.Ownership;
 import dev.hedgerow.graph.conversion.RowConverter;
-import dev.hedgerow.graph.load.JoinedRow;
+import dev.hedgerow.graph.load.tables.JoinedRow;
 import dev.hedgerow.graph.merge.Conflicts.ConflictRow;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.Violations;

@@ -1,7 +1,7 @@
 package dev.hedgerow.graph.merge;
 
 import dev.hedgerow.graph.conversion.RowConverter;
-import dev.hedgerow.graph.load.JoinedRow;
+import dev.hedgerow.graph.load.tables.JoinedRow;
 import dev.hedgerow.graph.storage.IdempotencyRecord;
 import dev.hedgerow.graph.storage.TypeRowCodec;
 import java.nio.ByteBuffer;

@@ -7,7 +7,7 @@ import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.MergeRequest.Resolution;
 import dev.hedgerow.graph.conversion.RowConverter;
-import dev.hedgerow.graph.load.JoinedRow;
+import dev.hedgerow.graph.load.tables.JoinedRow;
 import dev.hedgerow.graph.migration.DroppedWrites;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.RowMapper;

@@ -1,6 +1,6 @@
 package dev.hedgerow.graph.merge;
 
-import dev.hedgerow.graph.load.JoinedRow;
+import dev.hedgerow.graph.load.tables.JoinedRow;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.graph.storage.Ref;

@@ -6,9 +6,9 @@ import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.MergeConflict.Mention;
 import dev.hedgerow.graph.MergeRequest.Resolution;
-import dev.hedgerow.graph.load.JoinedRow;
-import dev.hedgerow.graph.load.LoadedRow;
-import dev.hedgerow.graph.load.PeekingCursor;
+import dev.hedgerow.graph.commit.PeekingCursor;
+import dev.hedgerow.graph.commit.SortKeys;
+import dev.hedgerow.graph.load.tables.JoinedRow;
 import dev.hedgerow.graph.merge.ToOneRelationships.Dispute;
 import dev.hedgerow.graph.merge.ToOneRelationships.Version;
 import dev.hedgerow.graph.storage.BranchOverlay;
@@ -67,9 +67,7 @@ final class MergeResolver implements AutoCloseable {
         /** The row of a state in the merged schema; null if it has none. Keys mostly ascend. */
         @Nullable Map<Integer, Object> read(BranchOverlay state, Ref ref);
 
-        /**
-         * Announces the next row with its {@link LoadedRow#key}, which saves encoding that again.
-         */
+        /** Announces the next row with its {@link SortKeys#of}, which saves encoding that again. */
         default void next(Ref ref, byte[] key) {}
 
         /** Whether ours has a node that was not {@linkplain #set set}. Keys mostly ascend. */
@@ -150,7 +148,7 @@ final class MergeResolver implements AutoCloseable {
         disputes.sorted()
                 .forEachRemaining(each ->
                         toOne.settleBaselines(
-                                (EdgeRef) LoadedRow.ref(each.key()),
+                                (EdgeRef) SortKeys.ref(each.key()),
                                 (row, result) -> rows.set(row.ref(), row.ours(), result)));
         recreated.resolve(changed, rows::step, this::discard);
         for (var sorted = new PeekingCursor(dangling.sorted()); sorted.peek() != null; ) {
@@ -165,7 +163,7 @@ final class MergeResolver implements AutoCloseable {
 
     private void add(Ref ref) {
         if (mapper.schema().find(ref.type()).isPresent()) {
-            (ref instanceof EdgeRef ? edges : nodes).add(LoadedRow.key(ref), CHANGED);
+            (ref instanceof EdgeRef ? edges : nodes).add(SortKeys.of(ref), CHANGED);
         }
     }
 
@@ -202,7 +200,7 @@ final class MergeResolver implements AutoCloseable {
     }
 
     private void mergeEdge(byte[] key) {
-        var edge = (EdgeRef) LoadedRow.ref(key);
+        var edge = (EdgeRef) SortKeys.ref(key);
         rows.next(edge, key);
         RowVersions stored = read(edge);
         RowVersions row = sides.aligned(stored);
@@ -218,8 +216,8 @@ final class MergeResolver implements AutoCloseable {
         if ((row.ours() == null) != (result == null)) {
             byte[] value = result == null ? DELETED : key;
             EdgeType type = mapper.schema().edge(edge.type());
-            byte[] source = LoadedRow.keyOfEnd(key, type, true);
-            byte[] target = LoadedRow.keyOfEnd(key, type, false);
+            byte[] source = SortKeys.ofEnd(key, type, true);
+            byte[] target = SortKeys.ofEnd(key, type, false);
             nodes.add(source, value);
             // a loop counts once
             if (!Arrays.equals(source, target)) {
@@ -233,7 +231,7 @@ final class MergeResolver implements AutoCloseable {
         boolean isFirst = edge.equals(dispute.first());
         Resolution.Choice choice = toOne.settle(dispute, isFirst ? threeWay : threeWay.silent());
         if (isFirst) {
-            disputes.add(LoadedRow.key(edge), CHANGED);
+            disputes.add(SortKeys.of(edge), CHANGED);
             Version ours = dispute.ours();
             if (ours != null && dispute.result(choice, ours.edge()) == null) {
                 delete(ours.edge());
@@ -246,7 +244,7 @@ final class MergeResolver implements AutoCloseable {
     /** Takes the records of one node. The sort is stable, so its own record is the first. */
     private void mergeNode(PeekingCursor sorted) {
         KeyedBytes first = Objects.requireNonNull(sorted.peek());
-        var node = (NodeRef) LoadedRow.ref(first.key());
+        var node = (NodeRef) SortKeys.ref(first.key());
         rows.next(node, first.key());
         if (!Arrays.equals(first.value(), CHANGED) && rows.has(node)) {
             sorted.skip();
@@ -346,7 +344,7 @@ final class MergeResolver implements AutoCloseable {
     private void discard(Ref ref) {
         delete(ref);
         if (ref instanceof EdgeRef) {
-            dangling.add(LoadedRow.key(ref), DELETED);
+            dangling.add(SortKeys.of(ref), DELETED);
         }
     }
 
@@ -360,7 +358,7 @@ final class MergeResolver implements AutoCloseable {
         for (; sorted.has(key); sorted.next()) {
             isDiscarded |= Arrays.equals(Objects.requireNonNull(sorted.peek()).value(), DELETED);
         }
-        var edge = (EdgeRef) LoadedRow.ref(key);
+        var edge = (EdgeRef) SortKeys.ref(key);
         if (!isDiscarded && !sides.ends(edge).stream().allMatch(this::exists)) {
             if (threeWay.keepsWithoutEnd(sides.versions(edge))) {
                 sides.ends(edge).stream().filter(end -> !exists(end)).forEach(this::bringBack);

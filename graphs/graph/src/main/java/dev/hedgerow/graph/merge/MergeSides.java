@@ -3,7 +3,7 @@ package dev.hedgerow.graph.merge;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.branch.History;
 import dev.hedgerow.graph.conversion.RowConverter;
-import dev.hedgerow.graph.load.JoinedRow;
+import dev.hedgerow.graph.load.tables.JoinedRow;
 import dev.hedgerow.graph.migration.DroppedWrites;
 import dev.hedgerow.graph.migration.MergeSchemas;
 import dev.hedgerow.graph.storage.BranchOverlay;

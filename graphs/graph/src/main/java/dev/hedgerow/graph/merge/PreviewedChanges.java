@@ -8,8 +8,8 @@ import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.Node;
 import dev.hedgerow.graph.baseline.DatasetChanges;
 import dev.hedgerow.graph.branch.ChangePage;
-import dev.hedgerow.graph.load.LoadedRow;
-import dev.hedgerow.graph.load.PeekingCursor;
+import dev.hedgerow.graph.commit.PeekingCursor;
+import dev.hedgerow.graph.commit.SortKeys;
 import dev.hedgerow.graph.migration.MergeSchemas;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.GraphContext;
@@ -343,7 +343,7 @@ final class PreviewedChanges implements ChangePage.Sink, AutoCloseable {
 
     /** Orders rows as the scans of {@link #finish} find them. */
     private static byte[] key(Ref ref) {
-        return Tuple.of(ref.type(), LoadedRow.key(ref)).encode();
+        return Tuple.of(ref.type(), SortKeys.of(ref)).encode();
     }
 
     private void compare(

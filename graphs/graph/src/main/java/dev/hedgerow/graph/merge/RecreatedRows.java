@@ -2,9 +2,9 @@ package dev.hedgerow.graph.merge;
 
 import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.graph.LoadRequest;
+import dev.hedgerow.graph.commit.PeekingCursor;
 import dev.hedgerow.graph.conversion.RowConverter;
-import dev.hedgerow.graph.load.JoinedRow;
-import dev.hedgerow.graph.load.PeekingCursor;
+import dev.hedgerow.graph.load.tables.JoinedRow;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.IdempotencyRecord;
 import dev.hedgerow.graph.storage.Ref;

@@ -1,6 +1,6 @@
 package dev.hedgerow.graph.merge;
 
-import dev.hedgerow.graph.load.LoadedRow;
+import dev.hedgerow.graph.commit.SortKeys;
 import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.Ref;
@@ -88,6 +88,6 @@ final class SkippedRows {
     }
 
     private static long hash(Ref ref) {
-        return UUID.nameUUIDFromBytes(LoadedRow.key(ref)).getLeastSignificantBits();
+        return UUID.nameUUIDFromBytes(SortKeys.of(ref)).getLeastSignificantBits();
     }
 }

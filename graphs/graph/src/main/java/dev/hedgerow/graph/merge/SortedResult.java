@@ -3,9 +3,10 @@ package dev.hedgerow.graph.merge;
 import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.graph.LoadRequest;
-import dev.hedgerow.graph.load.LoadedRow;
-import dev.hedgerow.graph.load.LoadedType;
-import dev.hedgerow.graph.load.PeekingCursor;
+import dev.hedgerow.graph.commit.PeekingCursor;
+import dev.hedgerow.graph.commit.SortKeys;
+import dev.hedgerow.graph.commit.SourceLocations;
+import dev.hedgerow.graph.load.rows.LoadedRow;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.Ref.NodeRef;
@@ -59,7 +60,7 @@ final class SortedResult implements MergeResolver.Rows, AutoCloseable {
 
         Lookup(BranchOverlay state, EntityType type) {
             this.type = type.number();
-            keyOffset = LoadedType.sortPrefix(type).length;
+            keyOffset = SortKeys.prefix(type).length;
             rows = new SortedLookup(state, space -> space.rowPrefix(type));
         }
     }
@@ -86,7 +87,7 @@ final class SortedResult implements MergeResolver.Rows, AutoCloseable {
     @SuppressWarnings("ReferenceEquality")
     private byte[] key(Ref ref) {
         if (ref != current) {
-            next(ref, LoadedRow.key(ref));
+            next(ref, SortKeys.of(ref));
         }
         return currentKey;
     }
@@ -132,7 +133,7 @@ final class SortedResult implements MergeResolver.Rows, AutoCloseable {
     @Override
     public void set(
             Ref ref, @Nullable Map<Integer, Object> ours, @Nullable Map<Integer, Object> result) {
-        byte[] location = LoadedRow.mergeLocation();
+        byte[] location = SourceLocations.merge();
         byte[] value;
         if (Objects.equals(ours, result) && !needsRewrite(ref, result)) {
             value = UNCHANGED;

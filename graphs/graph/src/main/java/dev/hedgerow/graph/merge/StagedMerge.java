@@ -2,6 +2,11 @@ package dev.hedgerow.graph.merge;
 
 import dev.hedgerow.graph.MergeOutcome;
 import dev.hedgerow.graph.MergePreview;
+import dev.hedgerow.graph.commit.CheckOptions;
+import dev.hedgerow.graph.commit.CheckedChanges;
+import dev.hedgerow.graph.commit.SourceLocations;
+import dev.hedgerow.graph.commit.TargetBranch;
+import dev.hedgerow.graph.commit.TransactionSink.TooLarge;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.Ref;
@@ -10,9 +15,7 @@ import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.Sizes;
 import dev.hedgerow.graph.write.ChangeSet;
 import dev.hedgerow.graph.write.ChangeSet.StagedEntity;
-import dev.hedgerow.graph.write.ChangeSetCommit;
 import dev.hedgerow.graph.write.ChangeSetReader;
-import dev.hedgerow.graph.write.Constraints;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.HeapBudget;
 import dev.hedgerow.kernel.MemoryReservation;
@@ -61,15 +64,6 @@ final class StagedMerge implements MergeResolver.Rows, AutoCloseable {
 
     private long bytesLeft;
     private long stepsLeft = EXAMINED_MAX;
-
-    /** The changes do not fit into one transaction. */
-    static final class TooLarge extends RuntimeException {
-        private static final long serialVersionUID = 1;
-
-        TooLarge() {
-            super("too large", null, false, false);
-        }
-    }
 
     StagedMerge(GraphContext context, Transaction tx, MergeAttempt attempt) {
         this.context = context;
@@ -141,13 +135,15 @@ final class StagedMerge implements MergeResolver.Rows, AutoCloseable {
      * @throws MergeAborted if there is nothing to commit
      */
     MergeCommit.Result write() {
-        ChangeSetCommit commit = stage();
+        Optional<CheckedChanges> checked = stage();
         attempt.requireCommit(changeSet.all().stream().anyMatch(StagedEntity::isChanged));
+        CheckedChanges changes = checked.orElseThrow();
         boolean keepsRows =
                 attempt.discardsWrites()
                         || differing.keySet().stream().anyMatch(entry -> !entry.isChanged());
+        changes.publish(tx, attempt.source.record(tx, attempt.target.into(), keepsRows));
         return new MergeCommit.Result(
-                commit.write(attempt.source.record(tx, attempt.target.into(), keepsRows), true),
+                changes.counts(),
                 Optional.of(new MergeOutcome.FastForward(head, attempt.source.commit()))
                         .filter(_ -> isUnmoved && takesAll()));
     }
@@ -160,30 +156,33 @@ final class StagedMerge implements MergeResolver.Rows, AutoCloseable {
                                 entry.after(), differing.getOrDefault(entry, entry.before())));
     }
 
-    private ChangeSetCommit stage() {
+    /** Empty if conflicts make a check useless. */
+    private Optional<CheckedChanges> stage() {
         if (sides.schemas().readsWholeTypes()) {
             throw new TooLarge();
         }
         Set<Ref> changed = changedKeys(attempt.source, memory);
         stepsLeft += changed.size();
-        // The commit lists the rows in the order of the source's log.
+
         for (Ref ref : changed) {
             if (sides.rows().schema().find(ref.type()).isPresent()) {
                 charge(Sizes.of(ref.tuple()) + Sizes.of(take(ref).before()));
             }
         }
         attempt.resolve(changed::forEach, this);
-        var commit =
-                new ChangeSetCommit(
-                        context, tx, attempt.target.into(), sides.ours(), sides.rows(), changeSet);
-        if (!attempt.hasConflicts() || sides.rows().schema().isOpen()) {
-            commit.check(ours, attempt.ofResult());
+        if (attempt.hasConflicts() && !sides.rows().schema().isOpen()) {
+            return Optional.empty();
         }
-        return commit;
+        return Optional.of(
+                changeSet.check(
+                        context,
+                        TargetBranch.byKey(tx, attempt.target.into(), sides.ours(), sides.rows()),
+                        attempt.ofResult(),
+                        CheckOptions.derived(CheckOptions.NewRules.NONE)));
     }
 
     private StagedEntity take(Ref ref) {
-        return ours.take(ref, Constraints.MERGE_LOCATION);
+        return ours.take(ref, SourceLocations.MERGE);
     }
 
     @Override

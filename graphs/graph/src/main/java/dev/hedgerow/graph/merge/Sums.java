@@ -1,7 +1,7 @@
 package dev.hedgerow.graph.merge;
 
 import dev.hedgerow.graph.branch.VersionVector;
-import dev.hedgerow.graph.load.JoinedRow;
+import dev.hedgerow.graph.load.tables.JoinedRow;
 import dev.hedgerow.graph.merge.UpdateLog.Update;
 import dev.hedgerow.graph.merge.value.MergedValue;
 import dev.hedgerow.graph.merge.value.OpenMerge;

@@ -10,7 +10,7 @@ import dev.hedgerow.graph.MergeRequest.Resolution;
 import dev.hedgerow.graph.baseline.Baseline;
 import dev.hedgerow.graph.baseline.Datasets;
 import dev.hedgerow.graph.conversion.RowConverter;
-import dev.hedgerow.graph.load.JoinedRow;
+import dev.hedgerow.graph.load.tables.JoinedRow;
 import dev.hedgerow.graph.merge.Conflicts.ConflictRow;
 import dev.hedgerow.graph.merge.value.MergedValue;
 import dev.hedgerow.graph.merge.value.OpenMerge;

@@ -6,8 +6,8 @@ import dev.hedgerow.graph.MergeConflict.Side;
 import dev.hedgerow.graph.MergeRequest.Resolution;
 import dev.hedgerow.graph.baseline.Baseline;
 import dev.hedgerow.graph.baseline.Datasets;
-import dev.hedgerow.graph.load.JoinedRow;
-import dev.hedgerow.graph.load.LoadedRow;
+import dev.hedgerow.graph.commit.SortKeys;
+import dev.hedgerow.graph.load.tables.JoinedRow;
 import dev.hedgerow.graph.merge.Conflicts.ConflictRow;
 import dev.hedgerow.graph.merge.value.OpenMerge;
 import dev.hedgerow.graph.storage.BranchOverlay;
@@ -282,7 +282,7 @@ public final class ToOneRelationships {
                 List<RowVersions> hidden =
                         dispute.versions()
                                 .map(each ->
-                                        sides.stored(baseline.hidden(LoadedRow.key(each.edge()))))
+                                        sides.stored(baseline.hidden(SortKeys.of(each.edge()))))
                                 .toList();
                 if (dispute.isUnsettled()
                         || (hidden.stream().anyMatch(row -> !Objects.equals(row.base(), row.ours()))

@@ -2,8 +2,8 @@ package dev.hedgerow.graph.migration;
 
 import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.graph.LoadRequest;
+import dev.hedgerow.graph.commit.PeekingCursor;
 import dev.hedgerow.graph.conversion.RowConverter;
-import dev.hedgerow.graph.load.PeekingCursor;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.RowMapper;

@@ -2,18 +2,21 @@ package dev.hedgerow.graph.migration;
 
 import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.files.RowOperation;
-import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.Dataset;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.SchemaMigrationResult;
 import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.graph.baseline.Baseline;
 import dev.hedgerow.graph.baseline.Datasets;
+import dev.hedgerow.graph.commit.ChangeSink;
+import dev.hedgerow.graph.commit.CheckOptions;
+import dev.hedgerow.graph.commit.CheckedChanges;
+import dev.hedgerow.graph.commit.SortKeys;
+import dev.hedgerow.graph.commit.SourceLocations;
+import dev.hedgerow.graph.commit.TargetBranch;
 import dev.hedgerow.graph.conversion.RowConverter;
-import dev.hedgerow.graph.load.BulkLoadSink;
-import dev.hedgerow.graph.load.LoadWriter;
-import dev.hedgerow.graph.load.LoadedRow;
-import dev.hedgerow.graph.load.SourceLocations;
+import dev.hedgerow.graph.load.rows.LoadedRow;
+import dev.hedgerow.graph.load.rows.LoadedRows;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.GraphKeys;
@@ -22,7 +25,6 @@ import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.graph.write.LoadViolations;
-import dev.hedgerow.graph.write.UnreadRows;
 import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.EntityType;
@@ -32,7 +34,6 @@ import dev.hedgerow.schema.RowCheck;
 import dev.hedgerow.schema.SchemaStep;
 import dev.hedgerow.schema.Values;
 import dev.hedgerow.store.ExternalSorter;
-import dev.hedgerow.store.Key;
 import dev.hedgerow.store.Reader.Entry;
 import dev.hedgerow.store.Tuple;
 import java.util.Arrays;
@@ -61,9 +62,6 @@ public final class KeyCopy {
 
     private record Copy(
             EntityType before, TypeRowCodec after, RowConverter converter, RowConverter cells) {}
-
-    /** The new rows, and the changes of the counters. */
-    public record Result(Counts counts, Map<Key, Long> deltas) {}
 
     public KeyCopy(
             GraphContext context,
@@ -96,32 +94,15 @@ public final class KeyCopy {
         }
     }
 
-    /** Writes the copies. They must not be published if there are violations. */
-    public Result write(
-            BulkLoadSink sink, Violations violations, SchemaMigrationResult.Progress progress) {
+    /** Writes the copies. Empty after a violation. */
+    public Optional<CheckedChanges> write(
+            ChangeSink sink, Violations violations, SchemaMigrationResult.Progress progress) {
         LoadRequest.Limits limits = context.loads();
         long total = copies.values().stream().mapToLong(copy -> stored.count(copy.before())).sum();
         long read = 0;
         var problems = new LoadViolations(WriteOutcome.VIOLATIONS_MAX);
         // every row is read once and written once
-        try (var sorter = new ExternalSorter(limits.folder(), limits.partBytes());
-                var writer =
-                        new LoadWriter(
-                                sink,
-                                stored,
-                                target,
-                                context,
-                                new LoadWriter.Input(
-                                        new SourceLocations(),
-                                        Optional.empty(),
-                                        new UnreadRows(),
-                                        steps ->
-                                                progress.at(
-                                                        (total + Math.min(steps, total)) / 2,
-                                                        total),
-                                        _ -> {},
-                                        Optional.empty()),
-                                problems)) {
+        try (var sorter = new ExternalSorter(limits.folder(), limits.partBytes())) {
             for (Copy copy : copies.values()) {
                 for (Entry entry : stored.scan(space -> space.rows(copy.before()))) {
                     if (read++ % STRIDE == 0) {
@@ -130,12 +111,23 @@ public final class KeyCopy {
                     copy(copy, entry, sorter, violations);
                 }
             }
-            if (violations.isEmpty()) {
-                copyBaselines(sorter, () -> progress.at(total / 2, total));
-                writer.write(sorter.sorted());
-                violations.addAll(problems.rejected());
+            if (!violations.isEmpty()) {
+                return Optional.empty();
             }
-            return new Result(writer.counts(), writer.deltas());
+            copyBaselines(sorter, () -> progress.at(total / 2, total));
+            CheckedChanges changes =
+                    LoadedRows.check(
+                            context,
+                            TargetBranch.scanned(stored, target, new SourceLocations()),
+                            sorter.sorted(),
+                            sink,
+                            problems,
+                            CheckOptions.direct()
+                                    .withProgress(steps ->
+                                            progress.at(
+                                                    (total + Math.min(steps, total)) / 2, total)));
+            violations.addAll(problems.rejected());
+            return Optional.of(changes).filter(_ -> violations.isEmpty());
         }
     }
 
@@ -157,7 +149,7 @@ public final class KeyCopy {
         } else if (violations.isEmpty()) {
             // nodes are copied before relationships, so all ends have valid keys
             sorter.add(
-                    LoadedRow.key(ref(copy, old, row, this::storedRow)),
+                    SortKeys.of(ref(copy, old, row, this::storedRow)),
                     LoadedRow.value(
                             RowOperation.INSERT,
                             SourceLocations.encode(location),
@@ -205,7 +197,7 @@ public final class KeyCopy {
                                 .or(() ->
                                         Optional.ofNullable(baseline.get(ref))
                                                 .map(Baseline.Imported::values));
-        Ref old = LoadedRow.ref(row.key());
+        Ref old = SortKeys.ref(row.key());
         List<Ref> keyed =
                 old instanceof Ref.EdgeRef edge
                         ? List.of(
@@ -227,7 +219,7 @@ public final class KeyCopy {
             }
         }
         byte[] key =
-                LoadedRow.key(
+                SortKeys.of(
                         ref(copy, old, converted(copy, old, read.apply(old).orElseThrow()), read));
         Ref hidden = baseline.hidden(key);
         // As in any baseline, only the key is converted with its expression.
@@ -242,9 +234,8 @@ public final class KeyCopy {
                 target.encode(hidden, row.with(key, copy.after().encode(cells)).stored(target));
         long rank = (storedRow(old).isPresent() ? 0L : 2L) + (row.decisions().isAbsent() ? 1 : 0);
         out.add(
-                Tuple.of(LoadedRow.key(hidden), rank).encode(),
-                LoadedRow.value(
-                        RowOperation.UPSERT, LoadedRow.mergeLocation(), false, true, values));
+                Tuple.of(SortKeys.of(hidden), rank).encode(),
+                LoadedRow.value(RowOperation.UPSERT, SourceLocations.merge(), false, true, values));
     }
 
     private Map<Integer, Object> converted(Copy copy, Ref ref, byte[] row) {

@@ -1,9 +1,9 @@
 package dev.hedgerow.graph.migration;
 
-import dev.hedgerow.disk.KeyedBytes;
-import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.SchemaMigrationResult;
-import dev.hedgerow.graph.load.ListedChanges;
+import dev.hedgerow.graph.commit.ListedChanges;
+import dev.hedgerow.graph.commit.RowViolations;
+import dev.hedgerow.graph.commit.UniqueCheck;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.DegreeLimit;
 import dev.hedgerow.graph.storage.GraphContext;
@@ -13,24 +13,18 @@ import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.TypeChange;
 import dev.hedgerow.graph.storage.Violations;
-import dev.hedgerow.graph.write.Uniqueness;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.kernel.Violation;
-import dev.hedgerow.schema.Constraint;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.SchemaStep;
 import dev.hedgerow.schema.Schemas;
-import dev.hedgerow.store.ExternalSorter;
 import dev.hedgerow.store.Reader.Entry;
-import dev.hedgerow.store.Tuple;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.IdentityHashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -142,7 +136,7 @@ final class ObstacleSearch {
 
     private boolean search(TypeChange change) {
         try (var claims =
-                new ExternalSorter(
+                new UniqueCheck(
                         context.loads().folder(),
                         Math.min(SORT_BYTES_MAX, context.loads().partBytes()))) {
             boolean complete =
@@ -153,40 +147,21 @@ final class ObstacleSearch {
                                                     rows.values(ref, entry.value()),
                                                     () -> rows.key(ref).toString(),
                                                     this::add)
-                                            .ifPresent(row -> {
-                                                for (Constraint.Unique unique :
-                                                        change.uniques().keySet()) {
-                                                    row.unique(unique, ref)
-                                                            .ifPresent(values ->
+                                            .ifPresent(row ->
+                                                    row.uniques(ref)
+                                                            .forEach(values ->
                                                                     claims.add(
-                                                                            values.encode(),
-                                                                            ref.tuple().encode()));
-                                                }
-                                            }));
-            KeyedBytes first = null;
-            for (Iterator<KeyedBytes> sorted = claims.sorted(); sorted.hasNext(); ) {
-                KeyedBytes next = sorted.next();
-                if (first != null && Arrays.equals(first.key(), next.key())) {
-                    alike(change, next, first);
-                } else {
-                    first = next;
-                }
-            }
+                                                                            ref, values, true))));
+            claims.decide(UniqueCheck.Index.EMPTY, duplicate -> alike(change, duplicate));
             return complete;
         }
     }
 
-    private void alike(TypeChange change, KeyedBytes claim, KeyedBytes first) {
-        Tuple values = Tuple.decode(claim.key());
-        EntityKey one = rows.key(Ref.of(change.type(), Tuple.decode(claim.value())));
-        EntityKey other = rows.key(Ref.of(change.type(), Tuple.decode(first.value())));
+    private void alike(TypeChange change, UniqueCheck.Duplicate duplicate) {
         change.uniques()
                 .forEach((unique, step) -> {
-                    if (unique.number() == values.number(0)) {
-                        add(
-                                step,
-                                Uniqueness.alike(
-                                        one.toString(), one, other, change.describe(values)));
+                    if (unique.number() == duplicate.values().number(0)) {
+                        add(step, RowViolations.storedAlike(rows, change, duplicate));
                     }
                 });
     }
@@ -198,7 +173,7 @@ final class ObstacleSearch {
             keys.forEach(key -> skip(plan, key.before()));
             return;
         }
-        var nothing = new ListedChanges(target, stored, (_, _, _, _) -> {});
+        var nothing = new ListedChanges(target, (_, _, _, _) -> {});
         try {
             var _ =
                     new KeyCopy(context, stored, rows, target, keys)

@@ -2,6 +2,8 @@ package dev.hedgerow.graph.migration;
 
 import dev.hedgerow.graph.SchemaMigrationResult;
 import dev.hedgerow.graph.WriteOutcome;
+import dev.hedgerow.graph.commit.RowViolations;
+import dev.hedgerow.graph.commit.UniqueCheck;
 import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.BranchRecord;
@@ -14,7 +16,6 @@ import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.TypeChange;
 import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.graph.storage.Violations;
-import dev.hedgerow.graph.write.Uniqueness;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Failure;
@@ -22,7 +23,6 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Reason;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.kernel.Violation;
-import dev.hedgerow.schema.Constraint;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.Reader;
@@ -33,7 +33,6 @@ import dev.hedgerow.store.TransactionOptions;
 import dev.hedgerow.store.Tuple;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -151,7 +150,7 @@ final class RowBackfill {
         if (isPaused(tx, space)) {
             return new Page.Paused();
         }
-        List<TypeChange> types = rows.pending().types();
+
         List<EntityType> tasks = tasks(rows.pending());
         Tuple at = tx.get(space.migration()).orElseThrow().tuple();
         int task = (int) at.number(0);
@@ -159,39 +158,58 @@ final class RowBackfill {
         Optional<Ref> last =
                 at.isNull(1) ? Optional.empty() : Optional.of(Ref.of(type, at.tuple(1)));
         List<Entry> page = page(stored, type, last, size);
-        var violations = new Violations(WriteOutcome.VIOLATIONS_MAX);
-        BranchOverlay live = BranchOverlay.of(context, record, tx);
-        Clock clock = context.environment().clock();
-        Deadline end = clock.deadline(PAGE_TIME);
-        int count = 0;
-        for (Entry entry : page) {
-            if (violations.total() >= SchemaMigrationResult.Assessment.LISTED_MAX
-                    || (count > 0 && end.passed(clock))) {
-                break;
-            }
-            count++;
-            last = Optional.of(GraphKeys.ref(type, entry.key()));
-            if (task < types.size()) {
-                backfill(tx, live, rows, types.get(task), entry, violations);
-            } else {
-                rows.pending()
-                        .limits()
-                        .get(task - types.size())
-                        .check(stored, rows.of(type), entry)
-                        .ifPresent(violations::add);
-            }
-        }
-        if (!violations.isEmpty()) {
-            throw prevented(violations.first());
-        }
+        int count = check(tx, record, task, page);
         long done = at.number(2) + count;
         tx.put(
                 space.migration(),
                 page.isEmpty()
                         ? Tuple.of(task + 1, null, done)
-                        : Tuple.of(task, last.orElseThrow().tuple(), done));
+                        : Tuple.of(
+                                task,
+                                GraphKeys.ref(type, page.get(count - 1).key()).tuple(),
+                                done));
         return new Page.Written(
                 count, done, Math.max(done, tasks.stream().mapToLong(stored::count).sum()));
+    }
+
+    /** Validates and converts rows from the start of a page, and returns how many. */
+    private int check(Transaction tx, BranchRecord record, int task, List<Entry> page) {
+        RowMapper rows = context.rows(record);
+        BranchOverlay stored = BranchOverlay.snapshot(context, record, tx);
+        List<TypeChange> types = rows.pending().types();
+        EntityType type = tasks(rows.pending()).get(task);
+        var violations = new Violations(WriteOutcome.VIOLATIONS_MAX);
+
+        Clock clock = context.environment().clock();
+        Deadline end = clock.deadline(PAGE_TIME);
+        int count = 0;
+        try (var claims = new UniqueCheck(context.loads().folder(), context.loads().partBytes())) {
+            for (Entry entry : page) {
+                if (violations.total() >= SchemaMigrationResult.Assessment.LISTED_MAX
+                        || (count > 0 && end.passed(clock))) {
+                    break;
+                }
+                count++;
+                if (task < types.size()) {
+                    backfill(tx, stored.space(), rows, types.get(task), entry, claims, violations);
+                } else {
+                    rows.pending()
+                            .limits()
+                            .get(task - types.size())
+                            .check(stored, rows.of(type), entry)
+                            .ifPresent(violations::add);
+                }
+            }
+            claims.decide(
+                    new NewEntries(tx, BranchOverlay.of(context, record, tx), type),
+                    duplicate ->
+                            violations.add(
+                                    RowViolations.storedAlike(rows, types.get(task), duplicate)));
+        }
+        if (!violations.isEmpty()) {
+            throw prevented(violations.first());
+        }
+        return count;
     }
 
     private boolean isPaused(Transaction tx, BranchKeys space) {
@@ -227,10 +245,11 @@ final class RowBackfill {
 
     private static void backfill(
             Transaction tx,
-            BranchOverlay live,
+            BranchKeys space,
             RowMapper rows,
             TypeChange change,
             Entry entry,
+            UniqueCheck claims,
             Violations violations) {
         Ref ref = GraphKeys.ref(change.type(), entry.key());
         Supplier<String> place = () -> rows.key(ref).toString();
@@ -243,28 +262,36 @@ final class RowBackfill {
         if (row == null) {
             return;
         }
-        Key key = live.space().row(ref);
+        Key key = space.row(ref);
         if (!row.isIn(entry.value())) {
             tx.addReadConflict(key);
             tx.put(key, TypeRowCodec.rewritten(row.stored(), entry));
         }
-        for (Constraint.Unique unique : change.uniques().keySet()) {
-            row.unique(unique, ref)
-                    .ifPresent(values -> {
-                        Optional<Entry> holder =
-                                live.get(space -> space.unique(ref.type(), values));
-                        if (holder.isEmpty()) {
-                            tx.addReadConflict(key);
-                            tx.put(live.space().unique(ref.type(), values), ref.tuple());
-                        } else if (!Arrays.equals(holder.get().value(), ref.tuple().encode())) {
-                            violations.add(
-                                    Uniqueness.alike(
-                                            place.get(),
-                                            rows.key(ref),
-                                            rows.key(Ref.of(change.type(), holder.get().tuple())),
-                                            change.describe(values)));
-                        }
-                    });
+        row.uniques(ref).forEach(values -> claims.add(ref, values, true));
+    }
+
+    /**
+     * The entries of new unique rules. Each is written only if its row stays as the page has read
+     * it.
+     */
+    private record NewEntries(Transaction tx, BranchOverlay live, EntityType type)
+            implements UniqueCheck.Index {
+        @Override
+        public Optional<byte[]> holder(byte[] key) {
+            return live.get(space -> space.uniquePrefix().with(key, 0, key.length))
+                    .map(Entry::value);
+        }
+
+        @Override
+        public void put(byte[] key, byte[] entity) {
+            tx.addReadConflict(live.space().rowPrefix(type).with(entity, 0, entity.length));
+            tx.put(live.space().uniquePrefix().with(key, 0, key.length), entity);
+        }
+
+        @Override
+        public void remove(byte[] key) {
+            throw new IllegalStateException(
+                    "Internal error: a backfill releases a value; report this as a bug");
         }
     }
 

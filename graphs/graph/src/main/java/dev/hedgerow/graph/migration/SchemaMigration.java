@@ -5,8 +5,9 @@ import dev.hedgerow.graph.SchemaMigrationResult;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.graph.branch.Ownership;
+import dev.hedgerow.graph.commit.BulkSink;
+import dev.hedgerow.graph.commit.CheckedChanges;
 import dev.hedgerow.graph.index.IndexBackfill;
-import dev.hedgerow.graph.load.BulkLoadSink;
 import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.BranchSnapshot;
@@ -254,22 +255,12 @@ public final class SchemaMigration {
         try (BulkLoad load = context.store().bulkLoad(space(branch).loaded());
                 var open = BranchSnapshot.open(context, new ViewAddress.Head(name))) {
             var violations = new Violations(WriteOutcome.VIOLATIONS_MAX);
-            KeyCopy.Result copied =
+            CheckedChanges copied =
                     new KeyCopy(context, open.layers(), rows, target, rows.pending().keys())
-                            .write(BulkLoadSink.of(load, open.layers()), violations, progress);
-            if (!violations.isEmpty()) {
-                throw RowBackfill.prevented(violations.first());
-            }
+                            .write(new BulkSink(load, open.layers()), violations, progress)
+                            .orElseThrow(() -> RowBackfill.prevented(violations.first()));
             load.finish();
-            publish(
-                    branch,
-                    actor,
-                    (tx, head) -> {
-                        tx.publish(load);
-                        copied.deltas().forEach(tx::add);
-                        new CommitWriter(context, tx, space(branch))
-                                .writeLoaded(head, copied.counts(), load.begun());
-                    });
+            publish(branch, actor, copied::publish);
         }
     }
 

@@ -294,50 +294,9 @@ public final class CommitCodec {
                                 decode(chunk.tuple().bytes(0))));
     }
 
-    /** Encodes changed keys in chunks of about {@link #CHUNK_BYTES}. */
-    public static List<byte[]> chunks(List<ChangedKey> changed) {
-        return chunks(changed, CHUNK_BYTES);
-    }
-
-    private static List<byte[]> chunks(List<ChangedKey> changed, long chunkBytes) {
-        var chunks = new ArrayList<byte[]>();
-        var groups = new ArrayList<Tuple>();
-        var group = new ArrayList<@Nullable Object>();
-        ChangedKey before = null;
-        long bytes = 0;
-        for (ChangedKey change : changed) {
-            boolean full = bytes > chunkBytes;
-            if (before == null || full || !sameGroup(before, change)) {
-                addGroup(groups, group);
-                group.add(change.ref() instanceof NodeRef);
-                group.add(letter(change.kind()));
-                group.add(change.ref().type());
-            }
-            if (full) {
-                chunks.add(Tuple.ofAll(groups).encode());
-                groups.clear();
-                bytes = 0;
-            }
-            Tuple key = change.ref().tuple();
-            group.add(key);
-            bytes += Sizes.of(key);
-            before = change;
-        }
-        addGroup(groups, group);
-        chunks.add(Tuple.ofAll(groups).encode());
-        return chunks;
-    }
-
     /** The header of a group of keys of one type with the same kind of change. */
     public static Tuple group(Change.Kind kind, EntityType type) {
         return Tuple.of(type instanceof NodeType, letter(kind), type.number());
-    }
-
-    private static void addGroup(List<Tuple> groups, List<@Nullable Object> group) {
-        if (!group.isEmpty()) {
-            groups.add(Tuple.ofAll(group));
-            group.clear();
-        }
     }
 
     private static boolean sameGroup(ChangedKey a, ChangedKey b) {
@@ -398,7 +357,21 @@ public final class CommitCodec {
 
     /** Encodes changed keys as one chunk, whatever their size. */
     public static byte[] encode(List<ChangedKey> changed) {
-        return chunks(changed, Long.MAX_VALUE).getFirst();
+        var groups = new ArrayList<List<@Nullable Object>>();
+        ChangedKey before = null;
+        for (ChangedKey change : changed) {
+            if (before == null || !sameGroup(before, change)) {
+                groups.add(
+                        new ArrayList<>(
+                                List.of(
+                                        change.ref() instanceof NodeRef,
+                                        letter(change.kind()),
+                                        change.ref().type())));
+            }
+            groups.getLast().add(change.ref().tuple());
+            before = change;
+        }
+        return Tuple.ofAll(groups.stream().map(Tuple::ofAll).toList()).encode();
     }
 
     /** Decodes a chunk, or inline keys. */

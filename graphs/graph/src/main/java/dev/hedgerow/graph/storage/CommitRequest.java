@@ -1,34 +1,23 @@
 package dev.hedgerow.graph.storage;
 
-import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.IdempotencyKey;
-import dev.hedgerow.graph.Statement.ReadSet;
-import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.OptionalLong;
 
 /**
- * The properties of a commit without its rows: branch, message, actor and conditions.
+ * The properties of a commit without its rows: branch, message and actor.
  *
  * @param digest of the whole request, by which a reused idempotency key is found out
- * @param reads what the rows were computed from
- * @param epoch of the version on which a statement has computed the rows as changes
- * @param counts what the outcome reports, in place of the counts by stored type
  */
 public record CommitRequest(
         String branch,
-        Optional<CommitTimestamp> ifHead,
         String message,
         String actor,
         Optional<IdempotencyKey> idempotencyKey,
         byte[] digest,
-        Duration timeout,
-        Optional<ReadSet> reads,
-        OptionalLong epoch,
-        Optional<Counts> counts) {
+        Duration timeout) {
     static final int MESSAGE_MAX = 4_096;
     static final int ACTOR_MAX = 256;
 

@@ -11,10 +11,10 @@ import dev.hedgerow.schema.Schema;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Tuple;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,13 +28,23 @@ public record CommitWriter(GraphContext context, Transaction tx, BranchKeys spac
     private static final Counts ONE_MIGRATION =
             new Counts(Map.of(Schema.MIGRATION.name(), new Counts.OfType(1, 0, 0)));
 
+    /** Writes a commit with few changed keys. */
     public void write(Head head, Counts counts, List<ChangedKey> changed) {
-        var chunks =
-                CommitCodec.chunks(
-                        recordMigration(counts)
-                                .map(key ->
-                                        Stream.concat(Stream.of(key), changed.stream()).toList())
-                                .orElse(changed));
+        writeChunks(head, counts, List.of(CommitCodec.encode(changed)));
+    }
+
+    /** Writes a commit whose changed keys are encoded. */
+    public void writeChunks(Head head, Counts counts, List<byte[]> changed) {
+        var chunks = new ArrayList<>(changed.isEmpty() ? List.of(new byte[0]) : changed);
+        recordMigration(counts)
+                .map(key -> CommitCodec.encode(List.of(key)))
+                .ifPresent(own ->
+                        chunks.set(
+                                0,
+                                ByteBuffer.allocate(own.length + chunks.getFirst().length)
+                                        .put(own)
+                                        .put(chunks.getFirst())
+                                        .array()));
         boolean inline = chunks.size() == 1 && chunks.getFirst().length <= CommitCodec.INLINE_MAX;
         append(head, counts, inline ? chunks.getFirst() : null);
         for (int i = 0; !inline && i < chunks.size(); i++) {

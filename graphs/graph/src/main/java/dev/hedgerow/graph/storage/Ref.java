@@ -1,5 +1,6 @@
 package dev.hedgerow.graph.storage;
 
+import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.EntityType;
@@ -55,5 +56,10 @@ public sealed interface Ref {
                             EntityKeyCodec.encode(((EdgeType) type).to().key(), edge.to()),
                             EntityKeyCodec.encode(type.key(), edge.key()));
         };
+    }
+
+    /** The reference of a changed entity that has its values. */
+    static Ref of(Change change) {
+        return of(change.type(), change.key());
     }
 }

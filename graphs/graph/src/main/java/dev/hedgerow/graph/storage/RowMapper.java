@@ -188,6 +188,15 @@ public final class RowMapper {
                 EntityKeyCodec.decode(type.key(), ref.key()));
     }
 
+    /** The inverse of {@link #key(Ref)}. */
+    public Ref ref(EntityKey key) {
+        return Ref.of(
+                key instanceof EntityKey.EdgeKey
+                        ? schema.edge(key.type()).orElseThrow()
+                        : schema.node(key.type()).orElseThrow(),
+                key);
+    }
+
     /** The row that marks an id of an open graph as retired. */
     public NodeRef retired(UUID id) {
         return new NodeRef(schema.node(OpenRow.RETIRED).orElseThrow().number(), Tuple.of(id));

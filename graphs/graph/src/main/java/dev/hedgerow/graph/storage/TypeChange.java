@@ -161,6 +161,11 @@ public final class TypeChange {
             return target.unique(unique, ref, next);
         }
 
+        /** The entries in all new unique rules. */
+        public List<Tuple> uniques(Ref ref) {
+            return uniques.keySet().stream().flatMap(each -> unique(each, ref).stream()).toList();
+        }
+
         /** Whether a stored row has the converted values already. */
         public boolean isIn(byte[] row) {
             return converted.isEmpty() || both.decode(Tuple.decode(row, 1)).equals(values);

@@ -163,11 +163,6 @@ public final class TypeRowCodec {
         return row;
     }
 
-    /** Whether the rows of the type have further entries: unique values or indexes. */
-    public boolean isDerived() {
-        return !uniques.isEmpty() || !indexes.isEmpty();
-    }
-
     /** Whether these are the nodes or relationships of an open graph. */
     public boolean isOpen() {
         return isOpen;

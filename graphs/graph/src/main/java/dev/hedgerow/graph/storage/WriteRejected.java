@@ -13,6 +13,13 @@ public final class WriteRejected extends RuntimeException {
         this.outcome = outcome;
     }
 
+    /** Refuses a write that has violations. */
+    public static void unlessEmpty(Violations violations) {
+        if (!violations.isEmpty()) {
+            throw new WriteRejected(violations.rejected());
+        }
+    }
+
     public WriteOutcome outcome() {
         return outcome;
     }

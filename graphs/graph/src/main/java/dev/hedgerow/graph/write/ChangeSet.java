@@ -1,25 +1,37 @@
 package dev.hedgerow.graph.write;
 
 import dev.hedgerow.graph.Change;
+import dev.hedgerow.graph.commit.ChangeChecker;
+import dev.hedgerow.graph.commit.CheckOptions;
+import dev.hedgerow.graph.commit.CheckedChanges;
+import dev.hedgerow.graph.commit.RowChange;
+import dev.hedgerow.graph.commit.SortKeys;
+import dev.hedgerow.graph.commit.SourceLocations;
+import dev.hedgerow.graph.commit.TargetBranch;
+import dev.hedgerow.graph.commit.TransactionSink;
+import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;
 import dev.hedgerow.graph.storage.Ref.NodeRef;
+import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.schema.Schema;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The write set of a request: the before and after image of every node and relationship that it
- * touched. Constraints are deferred, and nothing is written until all changes are valid.
+ * The before and after image of every node and relationship that a mutation, a small merge or an
+ * erasure has touched. Such a writer changes rows in any order, and more than once, and {@link
+ * #check} sorts the result.
  */
 public final class ChangeSet {
     private final Schema schema;
@@ -36,7 +48,7 @@ public final class ChangeSet {
     /** A node or relationship that the request changes. */
     public static final class StagedEntity {
         private final Ref ref;
-        private final Supplier<String> place;
+        private final String place;
         private final @Nullable Map<Integer, Object> before;
         private final CommitTimestamp version;
         private @Nullable Map<Integer, Object> after;
@@ -44,7 +56,7 @@ public final class ChangeSet {
 
         private StagedEntity(
                 Ref ref,
-                Supplier<String> place,
+                String place,
                 @Nullable Map<Integer, Object> before,
                 CommitTimestamp version) {
             this.ref = ref;
@@ -60,7 +72,7 @@ public final class ChangeSet {
 
         /** The location of the first input row for this entity. */
         String place() {
-            return place.get();
+            return place;
         }
 
         /** The stored values; null if it does not exist. */
@@ -105,10 +117,7 @@ public final class ChangeSet {
 
     /** Adds a stored entity. */
     StagedEntity stage(
-            Ref ref,
-            Supplier<String> place,
-            @Nullable Map<Integer, Object> before,
-            CommitTimestamp version) {
+            Ref ref, String place, @Nullable Map<Integer, Object> before, CommitTimestamp version) {
         var entry = new StagedEntity(ref, place, before, version);
         staged.put(ref, entry);
         return entry;
@@ -136,11 +145,52 @@ public final class ChangeSet {
         return incident.getOrDefault(node, Set.of());
     }
 
-    public NodeRef from(EdgeRef edge) {
+    private NodeRef from(EdgeRef edge) {
         return new NodeRef(schema.edge(edge.type()).from().number(), edge.from());
     }
 
-    public NodeRef to(EdgeRef edge) {
+    private NodeRef to(EdgeRef edge) {
         return new NodeRef(schema.edge(edge.type()).to().number(), edge.to());
+    }
+
+    /** Checks the complete change set for a transaction. */
+    public CheckedChanges check(
+            GraphContext context,
+            TargetBranch target,
+            Violations violations,
+            CheckOptions options) {
+        var sink = new TransactionSink(target.state(), Long.MAX_VALUE);
+        try (var checker = new ChangeChecker(context, target, sink, violations, options)) {
+            staged.values().stream()
+                    .filter(entry -> entry.isChanged || hasDeletedEnd(entry))
+                    .map(entry -> change(entry, target))
+                    .sorted(Comparator.comparing(RowChange::key, Arrays::compareUnsigned))
+                    .forEach(checker::add);
+            return checker.finish();
+        }
+    }
+
+    private RowChange change(StagedEntity entry, TargetBranch target) {
+        byte[] key = SortKeys.of(entry.ref);
+        var change =
+                RowChange.ofValues(
+                        target.typeOf(key),
+                        key,
+                        SourceLocations.encode(entry.place),
+                        entry.before,
+                        entry.after);
+        change = hasDeletedEnd(entry) ? change.withDeletedEnd() : change;
+        return entry.isChanged ? change : change.unchanged();
+    }
+
+    private boolean hasDeletedEnd(StagedEntity entry) {
+        return entry.after != null
+                && entry.ref instanceof EdgeRef edge
+                && (isDeleted(from(edge)) || isDeleted(to(edge)));
+    }
+
+    private boolean isDeleted(NodeRef node) {
+        StagedEntity entry = staged.get(node);
+        return entry != null && entry.isGone();
     }
 }

@@ -2,19 +2,15 @@ package dev.hedgerow.graph.write;
 
 import dev.hedgerow.files.JsonTree;
 import dev.hedgerow.files.Row;
-import dev.hedgerow.files.RowBatch;
 import dev.hedgerow.files.RowOperation;
-import dev.hedgerow.graph.Change;
-import dev.hedgerow.graph.Edge;
 import dev.hedgerow.graph.LoadRequest;
-import dev.hedgerow.graph.Node;
+import dev.hedgerow.graph.commit.UnreadRows;
 import dev.hedgerow.graph.storage.EntityKeyCodec;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;
 import dev.hedgerow.graph.storage.Ref.NodeRef;
 import dev.hedgerow.graph.storage.RowIds;
 import dev.hedgerow.graph.storage.RowMapper;
-import dev.hedgerow.graph.storage.Sizes;
 import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Ids;
@@ -35,18 +31,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Validates the rows of a request against a schema and collects all problems. */
 public final class RowValidator {
-    /** The size of a key without the entity's own key: graph, branch, kind, type and version. */
-    private static final int KEY_BYTES = 56;
-
-    /** The number of keys for each row: row, index entry and log entry. */
-    private static final int KEYS = 3;
 
     private static final int ID_MAX = 255;
     private static final int PAIRS_LISTED = 6;
@@ -58,17 +48,21 @@ public final class RowValidator {
     private final Ids ids;
     private final Optional<LoadRequest.Mode> mode;
     private final Violations violations;
-    private final List<TypedRow> typed = new ArrayList<>();
+    private final Consumer<TypedRow> out;
     private final UnreadRows unread = new UnreadRows();
     private boolean hasWholeValues;
-    private boolean taken;
-    private long bytes;
 
     /**
      * @param mode for rows of a load without an operation; empty for other requests
+     * @param out receives each row whose key is known
      */
     public RowValidator(
-            RowMapper rowMapper, Ids ids, Optional<LoadRequest.Mode> mode, int violationsMax) {
+            RowMapper rowMapper,
+            Ids ids,
+            Optional<LoadRequest.Mode> mode,
+            int violationsMax,
+            Consumer<TypedRow> out) {
+        this.out = out;
         this.rowMapper = rowMapper;
         this.ids = ids;
         this.mode = mode;
@@ -86,26 +80,6 @@ public final class RowValidator {
         hasWholeValues = true;
     }
 
-    /** The estimated size of the rows in a transaction. */
-    public long bytes() {
-        return bytes;
-    }
-
-    /** An estimate of the same for a batch that was not added yet. */
-    public static long bytes(RowBatch batch) {
-        return (long) KEYS * KEY_BYTES * batch.size() + batch.bytes();
-    }
-
-    /**
-     * Removes and returns the rows that were parsed since the last call. {@link #rows} does not
-     * contain them.
-     */
-    public void take(Consumer<TypedRow> taker) {
-        taken = true;
-        typed.forEach(taker);
-        typed.clear();
-    }
-
     /** The problems found so far. */
     public Violations violations() {
         return violations;
@@ -113,10 +87,6 @@ public final class RowValidator {
 
     public UnreadRows unread() {
         return unread;
-    }
-
-    public TypedRows rows() {
-        return new TypedRows(rowMapper, List.copyOf(typed), violations);
     }
 
     public void add(Row row) {
@@ -140,48 +110,6 @@ public final class RowValidator {
                                     type -> add(edge, type),
                                     () -> unknown("edge", row, edge.type()));
         }
-    }
-
-    /** Adds a change that a statement computed. Its values are typed, and its keys are complete. */
-    public void add(Change change) {
-        Ref ref = ref(change);
-        var row = new StatementRow(change, rowMapper.of(ref).check());
-        List<Violation> refused = ref.isHidden() ? List.of() : row.violations();
-        refused.forEach(violations::add);
-        if (refused.isEmpty()) {
-            // A commit can have to read the old values.
-            add(
-                    new TypedRow(row.op(), ref, Optional.empty(), row),
-                    () -> Math.max(Sizes.of(row.before()), Sizes.of(row.after())));
-        }
-    }
-
-    private void add(TypedRow row, LongSupplier valueBytes) {
-        bytes +=
-                taken
-                        ? 0
-                        : KEYS * (KEY_BYTES + Sizes.of(row.ref().tuple())) + valueBytes.getAsLong();
-        typed.add(row);
-    }
-
-    /** The stored key of the entity of a change that a statement computed. */
-    public static Ref ref(Change change) {
-        return switch (change) {
-            case Change.OfNode node -> {
-                Node any = node.after().or(node::before).orElseThrow();
-                yield new NodeRef(
-                        any.type().number(), EntityKeyCodec.encode(any.type().key(), any.key()));
-            }
-            case Change.OfEdge edge -> {
-                Edge any = edge.after().or(edge::before).orElseThrow();
-                EdgeType type = any.type();
-                yield new EdgeRef(
-                        type.number(),
-                        EntityKeyCodec.encode(type.from().key(), any.from()),
-                        EntityKeyCodec.encode(type.to().key(), any.to()),
-                        EntityKeyCodec.encode(type.key(), any.key()));
-            }
-        };
     }
 
     private void unknown(String kind, Row row, String type) {
@@ -326,10 +254,9 @@ public final class RowValidator {
         if (ref.isEmpty()) {
             unread.add();
         } else if (mode.isPresent()) {
-            add(
+            out.accept(
                     new TypedRow(
-                            rowOperation, ref.get(), Optional.empty(), new RefusedContent(place)),
-                    () -> 0);
+                            rowOperation, ref.get(), Optional.empty(), new RefusedContent(place)));
         }
     }
 
@@ -502,9 +429,7 @@ public final class RowValidator {
                     "invalid row version '%s'".formatted(ifVersion.get()),
                     "use the commit id returned when the row was read");
         }
-        add(
-                new TypedRow(rowOperation, ref, version, content),
-                () -> Sizes.of(content.given().values()));
+        out.accept(new TypedRow(rowOperation, ref, version, content));
     }
 
     /**
@@ -542,7 +467,7 @@ public final class RowValidator {
     }
 
     /** A complete row from some properties, if the row does not exist; null after a violation. */
-    static @Nullable Map<Integer, Object> whole(
+    public static @Nullable Map<Integer, Object> whole(
             RowCheck check,
             Map<Integer, @Nullable Object> given,
             String place,

@@ -1,7 +1,6 @@
 package dev.hedgerow.graph.write;
 
 import dev.hedgerow.files.RowOperation;
-import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.kernel.CommitTimestamp;
@@ -39,11 +38,6 @@ public record TypedRow(
          */
         default boolean isRefused() {
             return false;
-        }
-
-        /** The change from which the row was made, if a statement has computed it. */
-        default Optional<Change> computed() {
-            return Optional.empty();
         }
 
         /** Applies the values to the stored ones. Null after a violation. */

@@ -3,10 +3,15 @@ package dev.hedgerow.graph.write;
 import dev.hedgerow.graph.CommitPolicy;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.LoadRequest;
-import dev.hedgerow.graph.Statement;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.graph.WriteRequest;
+import dev.hedgerow.graph.commit.CheckOptions;
+import dev.hedgerow.graph.commit.CheckedChanges;
+import dev.hedgerow.graph.commit.Committer;
+import dev.hedgerow.graph.commit.ReadCheck;
+import dev.hedgerow.graph.commit.SourceLocations;
+import dev.hedgerow.graph.commit.TargetBranch;
 import dev.hedgerow.graph.open.RowIdentities;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.BranchRecord;
@@ -18,17 +23,20 @@ import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.IdempotencyRecord;
 import dev.hedgerow.graph.storage.MigrationRecords;
 import dev.hedgerow.graph.storage.RowMapper;
+import dev.hedgerow.graph.storage.Violations;
+import dev.hedgerow.graph.storage.WriteRejected;
 import dev.hedgerow.kernel.AppliedMigration;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
+import dev.hedgerow.kernel.MemoryReservation;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.store.Transaction;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 
 /** Parses the rows of write requests and commits them to a branch. */
 public final class Writer {
@@ -50,18 +58,15 @@ public final class Writer {
         var commit =
                 new CommitRequest(
                         request.branch(),
-                        request.ifHead(),
                         request.message(),
                         request.actor(),
                         request.idempotencyKey(),
                         digest,
-                        WRITE_TIMEOUT,
-                        request.statement().map(Statement::reads),
-                        OptionalLong.empty(),
-                        Optional.empty());
+                        WRITE_TIMEOUT);
         for (int attempt = 0; attempt < SCHEMA_ATTEMPTS; attempt++) {
             try {
-                return committer.commit(commit, typed(request));
+                TypedRows typed = typed(request);
+                return committer.commit(commit, (tx, branch) -> check(tx, branch, request, typed));
             } catch (Committer.SchemaChanged moved) {
                 graphContext
                         .schemas()
@@ -71,6 +76,52 @@ public final class Writer {
         throw HedgerowException.of(
                 Failure.TRANSACTION_CONFLICT,
                 "The schema changed repeatedly during the write; try again");
+    }
+
+    /**
+     * The parsed rows of a request under one version of the schema.
+     *
+     * @param list in the order of the request
+     * @param violations problems that need no stored data
+     */
+    private record TypedRows(int schemaVersion, List<TypedRow> list, Violations violations) {}
+
+    private CheckedChanges check(
+            Transaction tx, BranchRecord branch, WriteRequest request, TypedRows typed) {
+        Committer.requireSchema(branch, typed.schemaVersion());
+        WriteRejected.unlessEmpty(typed.violations());
+        request.ifHead().ifPresent(head -> committer.requireHead(tx, branch, head));
+        var target =
+                TargetBranch.in(
+                        tx, graphContext, branch, typed.list().size(), new SourceLocations());
+        RowMapper rows = target.rows();
+        request.statement()
+                .ifPresent(statement -> {
+                    var reads = new ReadCheck(statement.reads(), rows);
+                    reads.depend(tx, target.state().space());
+                    var _ =
+                            reads.validate(
+                                    branch, BranchOverlay.snapshot(graphContext, branch, tx));
+                });
+        try (var memory = new MemoryReservation()) {
+            var changeSet = new ChangeSet(rows.schema());
+            Violations violations = typed.violations().fresh();
+            var applier =
+                    new RowApplier(
+                            changeSet,
+                            new ChangeSetReader(target.state(), changeSet, rows, memory),
+                            rows,
+                            violations);
+            typed.list().forEach(applier::apply);
+            if (!applier.outdated().isEmpty()) {
+                throw new WriteRejected(
+                        new WriteOutcome.Conflict(target.state().head(), applier.outdated()));
+            }
+            CheckedChanges changes =
+                    changeSet.check(graphContext, target, violations, CheckOptions.direct());
+            WriteRejected.unlessEmpty(violations);
+            return changes;
+        }
     }
 
     /** Commits the record of the policy's migration alone, unless the branch has it. */
@@ -121,7 +172,10 @@ public final class Writer {
 
     private TypedRows typed(WriteRequest request) {
         RowMapper rows = rows(request.branch());
-        var typing = new RowValidator(rows, ids(), Optional.empty(), WriteOutcome.VIOLATIONS_MAX);
+        var list = new ArrayList<TypedRow>();
+        var typing =
+                new RowValidator(
+                        rows, ids(), Optional.empty(), WriteOutcome.VIOLATIONS_MAX, list::add);
         try (var actorIds =
                 new ActorIds(
                         graphContext,
@@ -134,7 +188,7 @@ public final class Writer {
                     .map(new RowIdentities(graphContext, request.branch(), rows)::identified)
                     .forEach(typing::add);
         }
-        return typing.rows();
+        return new TypedRows(rows.schema().version(), list, typing.violations());
     }
 
     private Ids ids() {

@@ -1,0 +1,305 @@
+package dev.hedgerow.graph.write;
+
+import dev.hedgerow.disk.KeyedBytes;
+import dev.hedgerow.graph.Change;
+import dev.hedgerow.graph.EntityKey;
+import dev.hedgerow.graph.Statement;
+import dev.hedgerow.graph.WriteOutcome;
+import dev.hedgerow.graph.commit.ChangeChecker;
+import dev.hedgerow.graph.commit.ChangeSink;
+import dev.hedgerow.graph.commit.CheckOptions;
+import dev.hedgerow.graph.commit.CheckedChanges;
+import dev.hedgerow.graph.commit.Committer;
+import dev.hedgerow.graph.commit.LockedBranch;
+import dev.hedgerow.graph.commit.ReadCheck;
+import dev.hedgerow.graph.commit.RowChange;
+import dev.hedgerow.graph.commit.SortKeys;
+import dev.hedgerow.graph.commit.SourceLocations;
+import dev.hedgerow.graph.commit.TargetBranch;
+import dev.hedgerow.graph.commit.TargetType;
+import dev.hedgerow.graph.commit.TransactionSink;
+import dev.hedgerow.graph.storage.BranchOverlay;
+import dev.hedgerow.graph.storage.BranchRecord;
+import dev.hedgerow.graph.storage.BranchSnapshot;
+import dev.hedgerow.graph.storage.CommitRequest;
+import dev.hedgerow.graph.storage.ErasedRows;
+import dev.hedgerow.graph.storage.GraphContext;
+import dev.hedgerow.graph.storage.IdempotencyRecord;
+import dev.hedgerow.graph.storage.Ref;
+import dev.hedgerow.graph.storage.RowMapper;
+import dev.hedgerow.graph.storage.Violations;
+import dev.hedgerow.graph.storage.WriteRejected;
+import dev.hedgerow.kernel.MemoryReservation;
+import dev.hedgerow.kernel.ResourceAccount;
+import dev.hedgerow.kernel.Violation;
+import dev.hedgerow.schema.ColumnView;
+import dev.hedgerow.schema.Property;
+import dev.hedgerow.schema.RowCheck;
+import dev.hedgerow.store.ExternalSorter;
+import dev.hedgerow.store.Key;
+import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.TransactionOptions;
+import java.nio.ByteBuffer;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Commits the changes of a Cypher statement: in a transaction, or under the lock of a bulk load if
+ * they do not fit into one. A written row that another commit has changed since the statement's
+ * snapshot is a conflict, so the old values of the statement are the stored ones.
+ */
+public final class StatementWriter {
+    private static final int VIOLATIONS_MAX = 1_000;
+
+    /** In place of the index of a change: a row that was written without effect. */
+    private static final int UNCHANGED = -1;
+
+    /** The copies of a row's key that a transaction holds, with their objects. */
+    private static final int BUFFERED_BYTES = 256;
+
+    private final GraphContext context;
+    private final Statement.Write write;
+    private final RowMapper rows;
+    private final ReadCheck reads;
+    private final Committer committer;
+    private final CommitRequest request;
+
+    public StatementWriter(GraphContext context, Statement.Write write) {
+        this.context = context;
+        this.write = write;
+        rows = context.rows(write.schemaVersion());
+        reads = new ReadCheck(write.statement().reads(), rows);
+        committer = new Committer(context);
+        request =
+                new CommitRequest(
+                        write.branch(),
+                        write.message(),
+                        write.actor(),
+                        write.idempotencyKey(),
+                        write.idempotencyKey().isEmpty()
+                                ? new byte[0]
+                                : IdempotencyRecord.digestOfStatement(
+                                        write.branch(), write.statement().text()),
+                        TransactionOptions.TIMEOUT_MAX);
+    }
+
+    /** See {@code Graph.commit}. */
+    public WriteOutcome commit() {
+        try {
+            try {
+                return inTransaction();
+            } catch (TransactionSink.TooLarge _) {
+                return inBulk();
+            }
+        } catch (Committer.SchemaChanged _) {
+            return new WriteOutcome.Conflict(
+                    new Writer(context).head(write.branch()), List.of(), true);
+        } catch (WriteRejected rejected) {
+            return rejected.outcome();
+        }
+    }
+
+    private WriteOutcome inTransaction() {
+        long bytesMax = context.loads().transactionBytes();
+        if (TransactionSink.bytes(write.changes().size(), 0, 0) > bytesMax) {
+            throw new TransactionSink.TooLarge();
+        }
+        int size = write.changes().size() + write.unchanged().size();
+        return committer.commit(
+                request,
+                (tx, branch) -> {
+                    Committer.requireSchema(branch, write.schemaVersion());
+                    try (ExternalSorter sorter = newSorter();
+                            var memory = new MemoryReservation()) {
+                        Written written = sort(sorter);
+                        BranchOverlay now = BranchOverlay.snapshot(context, branch, tx);
+                        reads.depend(tx, now.space());
+                        Optional<Set<Key>> changed = changedSince(branch, now, tx);
+                        // A large update reads little but its own rows, so writers of other types
+                        // need not conflict with it.
+                        boolean isByType =
+                                size > TargetBranch.POINT_READS_MAX
+                                        && written.areUpdates()
+                                        && changed.isPresent()
+                                        && branch.pendingVersion() == 0;
+                        var target =
+                                TargetBranch.in(
+                                        tx,
+                                        context,
+                                        branch,
+                                        isByType ? TargetBranch.POINT_READS_MAX : size,
+                                        new SourceLocations());
+                        if (isByType) {
+                            written.types()
+                                    .forEach(type ->
+                                            tx.addReadConflict(
+                                                    now.space()
+                                                            .rows(
+                                                                    rows.schema()
+                                                                            .find(type)
+                                                                            .orElseThrow())));
+                        }
+                        var premises =
+                                new Premises(
+                                        target,
+                                        now,
+                                        reads,
+                                        changed,
+                                        isByType ? _ -> {} : target::dependOn);
+                        return check(
+                                sorter,
+                                target,
+                                premises,
+                                new TransactionSink(target.state(), bytesMax),
+                                memory);
+                    }
+                });
+    }
+
+    private WriteOutcome inBulk() {
+        try (ExternalSorter sorter = newSorter()) {
+            var _ = sort(sorter);
+            try (var locked = new LockedBranch(context, write.branch(), write.schemaVersion())) {
+                BranchSnapshot head = locked.snapshot();
+                var target =
+                        TargetBranch.scanned(
+                                head.layers(), context.rows(head.branch()), new SourceLocations());
+                var premises =
+                        new Premises(
+                                target,
+                                head.layers(),
+                                reads,
+                                changedSince(head.branch(), head.layers(), head.now()),
+                                _ -> {});
+                CheckedChanges changes = check(sorter, target, premises, locked.newSink(), _ -> {});
+                locked.finish();
+                return committer.commit(
+                        request,
+                        (_, branch) -> {
+                            locked.requireSame(branch);
+                            return changes;
+                        });
+            }
+        }
+    }
+
+    /** See {@link ReadCheck#validate}. An erasure removes rows and their traces in the log. */
+    private Optional<Set<Key>> changedSince(BranchRecord branch, BranchOverlay now, Reader store) {
+        return reads.validate(branch, now)
+                .filter(_ -> write.epoch() == ErasedRows.epoch(store, context.id()));
+    }
+
+    private ExternalSorter newSorter() {
+        return new ExternalSorter(context.loads().folder(), context.loads().partBytes());
+    }
+
+    /** The numbers of the written types, and whether no row is inserted or deleted. */
+    private record Written(Set<Integer> types, boolean areUpdates) {}
+
+    /**
+     * Sorts the keys with the indexes of their changes, whose values stay in the columns.
+     *
+     * @throws WriteRejected if a value is invalid
+     */
+    private Written sort(ExternalSorter sorter) {
+        var types = new HashSet<Integer>();
+        boolean areUpdates = true;
+        var violations = new LoadViolations(VIOLATIONS_MAX);
+        int index = 0;
+        for (Change change : write.changes()) {
+            Ref ref = Ref.of(change);
+            types.add(ref.type());
+            areUpdates &= change.kind() == Change.Kind.UPDATED;
+            if (!ref.isHidden()) {
+                checkValues(change, rows.of(ref).check(), violations);
+            }
+            sorter.add(
+                    SortKeys.of(ref), ByteBuffer.allocate(Integer.BYTES).putInt(index++).array());
+        }
+        for (EntityKey key : write.unchanged()) {
+            Ref ref = rows.ref(key);
+            types.add(ref.type());
+            sorter.add(
+                    SortKeys.of(ref), ByteBuffer.allocate(Integer.BYTES).putInt(UNCHANGED).array());
+        }
+        WriteRejected.unlessEmpty(violations);
+        return new Written(types, areUpdates);
+    }
+
+    private static void checkValues(Change change, RowCheck check, Violations violations) {
+        Map<Integer, Object> before = change.oldValues().orElse(null);
+        Map<Integer, Object> after = change.newValues().orElse(null);
+        if (after == null || check.accepts(before, after)) {
+            return;
+        }
+        var changed = new LinkedHashMap<Integer, @Nullable Object>();
+        for (Property property : check.type().properties()) {
+            int number = property.number();
+            // A new row without a property would get its default.
+            if (before == null
+                    ? after.containsKey(number) || property.defaultValue().isPresent()
+                    : !ColumnView.agree(before, after, number)) {
+                changed.put(number, after.get(number));
+            }
+        }
+        RowCheck.Mode mode = before == null ? RowCheck.Mode.WHOLE : RowCheck.Mode.PARTIAL;
+        if (check.checkTyped(changed, change.key().toString(), mode)
+                instanceof RowCheck.Refused(List<Violation> all)) {
+            all.forEach(violations::add);
+        }
+    }
+
+    /**
+     * @param memory is told the bytes of the updated rows. The statement has not counted the values
+     *     that they keep, nor the keys of a batch.
+     * @throws WriteRejected after a conflict or a violation
+     */
+    private CheckedChanges check(
+            ExternalSorter sorter,
+            TargetBranch target,
+            Premises premises,
+            ChangeSink sink,
+            LongConsumer memory) {
+        var violations = new LoadViolations(VIOLATIONS_MAX);
+        CheckOptions options =
+                CheckOptions.direct()
+                        .withSeenNodes(premises::isUnchanged)
+                        .withProgress(_ -> ResourceAccount.current().checkpoint());
+        try (var checker = new ChangeChecker(context, target, sink, violations, options)) {
+            for (Iterator<KeyedBytes> sorted = sorter.sorted(); sorted.hasNext(); ) {
+                KeyedBytes next = sorted.next();
+                byte[] key = next.key();
+                TargetType type = target.typeOf(key);
+                int index = ByteBuffer.wrap(next.value()).getInt();
+                if (index == UNCHANGED) {
+                    premises.require(type, key, Change.Kind.UPDATED);
+                    continue;
+                }
+                Change change = write.changes().get(index);
+                premises.require(type, key, change.kind());
+                var row =
+                        RowChange.ofValues(
+                                type,
+                                key,
+                                null,
+                                change.oldValues().orElse(null),
+                                change.newValues().orElse(null));
+                memory.accept(
+                        change.kind() == Change.Kind.UPDATED
+                                ? BUFFERED_BYTES + row.row().length
+                                : 0);
+                checker.add(row);
+            }
+            CheckedChanges changes = checker.finish();
+            WriteRejected.unlessEmpty(violations);
+            return changes;
+        }
+    }
+}
