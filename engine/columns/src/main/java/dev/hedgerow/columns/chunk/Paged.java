@@ -186,13 +186,16 @@ public final class Paged<T> {
 
     /** Collects changes. Used by one thread. */
     public static final class Editor<T> {
+        private final Paged<T> old;
+
+        /** Those of the old list until the first change. */
         private @Nullable Object[][] pages;
-        private boolean[] copied;
+
         private int size;
 
         private Editor(Paged<T> from) {
-            this.pages = from.pages.clone();
-            this.copied = new boolean[pages.length];
+            this.old = from;
+            this.pages = from.pages;
             this.size = from.size;
         }
 
@@ -234,13 +237,10 @@ public final class Paged<T> {
             int page = index >>> SHIFT;
             if (page == pages.length) {
                 pages = Arrays.copyOf(pages, page + 1);
-                copied = Arrays.copyOf(copied, page + 1);
                 pages[page] = new Object[1];
-                copied[page] = true;
-            }
-            if (!copied[page]) {
+            } else if (page < old.pages.length && pages[page] == old.pages[page]) {
+                pages = pages == old.pages ? pages.clone() : pages;
                 pages[page] = pages[page].clone();
-                copied[page] = true;
             }
             int place = index & MASK;
             if (place >= pages[page].length) {
@@ -252,9 +252,9 @@ public final class Paged<T> {
             size = Math.max(size, index + 1);
         }
 
-        /** The changed list. The editor cannot be used afterwards. */
+        /** The changed list, or else the old one. The editor cannot be used afterwards. */
         public Paged<T> build() {
-            return new Paged<>(pages, size);
+            return pages == old.pages ? old : new Paged<>(pages, size);
         }
     }
 }

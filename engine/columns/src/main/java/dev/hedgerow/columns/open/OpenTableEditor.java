@@ -1,6 +1,7 @@
 package dev.hedgerow.columns.open;
 
 import dev.hedgerow.columns.chunk.Chunk;
+import dev.hedgerow.columns.chunk.ChunkPatch;
 import dev.hedgerow.columns.chunk.ColumnPatch;
 import dev.hedgerow.columns.chunk.Paged;
 import dev.hedgerow.columns.table.KeyIndex;
@@ -208,13 +209,16 @@ final class OpenTableEditor {
         OpenTable.Fixed before = old.fixed();
         RowIntegers allCodes = before.codes().with(codes);
         Paged.Editor<int[]> present = before.present().edit();
-        Arrays.stream(codes.sortedRows())
-                .map(row -> row >>> Chunk.SHIFT)
-                .distinct()
-                .forEach(chunk -> present.set(chunk, distinct(allCodes.chunk(chunk))));
+        for (ChunkPatch patch : codes.chunks()) {
+            int chunk = patch.number();
+            int[] distinct = distinct(allCodes.chunk(chunk));
+            if (chunk == present.size() || !Arrays.equals(distinct, present.get(chunk))) {
+                present.set(chunk, distinct);
+            }
+        }
         return new OpenTable.Fixed(
                 allCodes,
-                codes.isEmpty() ? before.present() : present.build(),
+                present.build(),
                 before.ids().with(ids),
                 before.sources().with(sources),
                 before.targets().with(targets));

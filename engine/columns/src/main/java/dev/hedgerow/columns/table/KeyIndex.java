@@ -7,7 +7,9 @@ import dev.hedgerow.columns.chunk.Footprint;
 import dev.hedgerow.columns.chunk.Paged;
 import dev.hedgerow.kernel.HashKey;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
@@ -21,19 +23,50 @@ public final class KeyIndex {
     private static final int ENTRIES_MAX = 64;
     private static final long[] NONE = {};
 
+    /**
+     * Buckets are in groups, as a third level of the list. There is one for every few rows, so with
+     * two levels each change would copy a root of thousands of pages.
+     */
+    private static final int GROUP = 32;
+
+    private static final Footprint<long[][]> GROUPS =
+            new Footprint<>() {
+                @Override
+                public long bytes(long[][] group) {
+                    return 16 + 4L * group.length;
+                }
+
+                @Override
+                public void children(long[][] group, Visitor visitor) {
+                    for (long[] bucket : group) {
+                        visitor.visit(bucket, LONGS);
+                    }
+                }
+            };
+
     /** The buckets in one block of a file. */
     private static final int BLOCK = 1_024;
 
     private final HashKey secret;
-    private final Paged<long[]> buckets;
+    private final Paged<long[][]> groups;
     private final int mask;
     private final int size;
 
-    private KeyIndex(HashKey secret, Paged<long[]> buckets, int size) {
+    private KeyIndex(HashKey secret, Paged<long[][]> groups, int mask, int size) {
         this.secret = secret;
-        this.buckets = buckets;
-        this.mask = buckets.size() - 1;
+        this.groups = groups;
+        this.mask = mask;
         this.size = size;
+    }
+
+    private static KeyIndex of(HashKey secret, long[][] buckets, int size) {
+        Paged.Editor<long[][]> groups = Paged.<long[][]>empty().edit();
+        for (int first = 0; first < buckets.length; first += GROUP) {
+            groups.set(
+                    groups.size(),
+                    Arrays.copyOfRange(buckets, first, Math.min(buckets.length, first + GROUP)));
+        }
+        return new KeyIndex(secret, groups.build(), buckets.length - 1, size);
     }
 
     /**
@@ -67,7 +100,7 @@ public final class KeyIndex {
             }
         }
         var filled = new long[count][];
-        Arrays.setAll(filled, i -> new long[ends[i]]);
+        Arrays.setAll(filled, i -> ends[i] == 0 ? NONE : new long[ends[i]]);
         Arrays.fill(ends, 0);
         for (int chunk = 0; chunk < chunks; chunk++) {
             int row = chunk << Chunk.SHIFT;
@@ -76,11 +109,7 @@ public final class KeyIndex {
                 filled[bucket][ends[bucket]++] = entry(hash, row++);
             }
         }
-        Paged.Editor<long[]> buckets = Paged.<long[]>empty().edit();
-        for (int i = 0; i < count; i++) {
-            buckets.set(i, filled[i].length == 0 ? NONE : filled[i]);
-        }
-        return new KeyIndex(secret, buckets.build(), rows);
+        return of(secret, filled, rows);
     }
 
     /** The key of the hashes, which the graph's key gives for the number of the table's type. */
@@ -94,8 +123,8 @@ public final class KeyIndex {
 
     /** The entries that can have the hash; {@link #row} tells whether one has it. */
     public long[] candidates(int hash) {
-        long[] bucket = buckets.get(hash & mask);
-        return bucket == null ? NONE : bucket;
+        int number = hash & mask;
+        return Objects.requireNonNull(groups.get(number / GROUP))[number % GROUP];
     }
 
     /** The row of an entry if it has the hash, or -1. */
@@ -125,43 +154,35 @@ public final class KeyIndex {
 
     /** Collects changes. */
     public static final class Editor {
-        private final HashKey secret;
-        private Paged.Editor<long[]> buckets;
-        private int mask;
+        private KeyIndex old;
+        private Paged.Editor<long[][]> groups;
         private int size;
 
         private Editor(KeyIndex old) {
-            this.secret = old.secret;
-            this.buckets = old.buckets.edit();
-            this.mask = old.mask;
+            this.old = old;
+            this.groups = old.groups.edit();
             this.size = old.size;
         }
 
-        public long[] candidates(int hash) {
-            long[] bucket = buckets.get(hash & mask);
-            return bucket == null ? NONE : bucket;
-        }
-
         public void add(int hash, int row) {
-            long[] bucket = candidates(hash);
+            int number = hash & old.mask;
+            long[][] group = ownGroup(number / GROUP);
+            long[] bucket = group[number % GROUP];
             long[] longer = Arrays.copyOf(bucket, bucket.length + 1);
             longer[bucket.length] = entry(hash, row);
-            buckets.set(hash & mask, longer);
+            group[number % GROUP] = longer;
             size++;
-            if (isCrowded()) {
+            if (size > ENTRIES_MAX * (old.mask + 1L)) {
                 // many new keys would otherwise copy ever longer buckets
-                KeyIndex larger = new KeyIndex(secret, buckets.build(), size).larger();
-                buckets = larger.buckets.edit();
-                mask = larger.mask;
+                old = build().larger();
+                groups = old.groups.edit();
             }
         }
 
-        private boolean isCrowded() {
-            return size > ENTRIES_MAX * (mask + 1L);
-        }
-
         public void remove(int hash, int row) {
-            long[] bucket = candidates(hash);
+            int number = hash & old.mask;
+            long[][] group = ownGroup(number / GROUP);
+            long[] bucket = group[number % GROUP];
             var kept = new long[bucket.length];
             int count = 0;
             for (long entry : bucket) {
@@ -169,12 +190,22 @@ public final class KeyIndex {
                     kept[count++] = entry;
                 }
             }
-            buckets.set(hash & mask, Arrays.copyOf(kept, count));
+            group[number % GROUP] = Arrays.copyOf(kept, count);
             size--;
         }
 
+        /** The copy of a group that only this editor has. */
+        private long[][] ownGroup(int number) {
+            long[][] group = Objects.requireNonNull(groups.get(number));
+            if (group == old.groups.get(number)) {
+                group = group.clone();
+                groups.set(number, group);
+            }
+            return group;
+        }
+
         public KeyIndex build() {
-            return new KeyIndex(secret, buckets.build(), size);
+            return new KeyIndex(old.secret, groups.build(), old.mask, size);
         }
     }
 
@@ -183,8 +214,7 @@ public final class KeyIndex {
         var lists = new long[count][];
         var lengths = new int[count];
         for (int i = 0; i <= mask; i++) {
-            long[] bucket = buckets.get(i);
-            for (long entry : bucket == null ? NONE : bucket) {
+            for (long entry : candidates(i)) {
                 int place = (int) (entry >> 32) & count - 1;
                 long[] list = lists[place] == null ? new long[ENTRIES] : lists[place];
                 if (lengths[place] == list.length) {
@@ -194,11 +224,8 @@ public final class KeyIndex {
                 lists[place] = list;
             }
         }
-        Paged.Editor<long[]> larger = Paged.<long[]>empty().edit();
-        for (int i = 0; i < count; i++) {
-            larger.set(i, lists[i] == null ? NONE : Arrays.copyOf(lists[i], lengths[i]));
-        }
-        return new KeyIndex(secret, larger.build(), size);
+        Arrays.setAll(lists, i -> lists[i] == null ? NONE : Arrays.copyOf(lists[i], lengths[i]));
+        return of(secret, lists, size);
     }
 
     /**
@@ -231,7 +258,7 @@ public final class KeyIndex {
     /** The index with the result of {@link #write}. */
     public static KeyIndex read(HashKey secret, ByteBuffer places, ChunkFile file) {
         Paged<int[]> blocks = Paged.at(places, file, ChunkFormat.INTEGERS);
-        Paged.Editor<long[]> buckets = Paged.<long[]>empty().edit();
+        var buckets = new ArrayList<long[]>();
         int size = 0;
         for (int number = 0; number < blocks.size(); number++) {
             int[] block = blocks.uncached(number);
@@ -244,15 +271,15 @@ public final class KeyIndex {
                     bucket[place] =
                             entry((block[at] << bits) | buckets.size(), block[entries + at]);
                 }
-                buckets.set(buckets.size(), bucket);
+                buckets.add(bucket);
             }
             size += entries;
         }
-        return new KeyIndex(secret, buckets.build(), size);
+        return of(secret, buckets.toArray(long[][]::new), size);
     }
 
     public void measure(Footprint.Visitor visitor) {
-        buckets.measure(visitor, Footprint.LONGS);
+        groups.measure(visitor, GROUPS);
     }
 
     /** Whether a text or number fits to a row, for {@link NodeTable#find}. */
