@@ -1,5 +1,6 @@
 package dev.hedgerow.columns.chunk;
 
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +18,23 @@ public abstract sealed class Chunk
 
     /** Bytes of an object with an array, without its elements. */
     static final int HEADER = 48;
+
+    /** Versions of a text chunk can share its array, which is therefore a part of its own. */
+    public static final Footprint<Chunk> FOOTPRINT =
+            new Footprint<>() {
+                @Override
+                public long bytes(Chunk chunk) {
+                    return chunk.bytes()
+                            - (chunk instanceof TextChunk texts ? texts.utf8().length : 0);
+                }
+
+                @Override
+                public void children(Chunk chunk, Visitor visitor) {
+                    if (chunk instanceof TextChunk texts) {
+                        visitor.visit(texts.utf8(), utf8 -> utf8.length);
+                    }
+                }
+            };
 
     private static final int NUMBER_BYTES = 10;
 
@@ -71,6 +89,37 @@ public abstract sealed class Chunk
     }
 
     abstract Object value(int row);
+
+    /** A changed copy; null if a new value needs another encoding. */
+    abstract @Nullable Chunk with(ChunkPatch changes);
+
+    final int rowsWith(ChunkPatch changes) {
+        return Math.max(rows(), changes.place(changes.size() - 1) + 1);
+    }
+
+    /** The null bitmap after the changes. New rows that the patch skips have no value. */
+    final long @Nullable [] nullsWith(ChunkPatch changes) {
+        int rows = rowsWith(changes);
+        int words = Math.ceilDiv(rows, Long.SIZE);
+        long[] next = nulls == null ? new long[words] : Arrays.copyOf(nulls, words);
+        for (int row = rows(); row < rows; row++) {
+            next[row >>> 6] |= 1L << row;
+        }
+        for (int i = 0; i < changes.size(); i++) {
+            int row = changes.place(i);
+            if (changes.value(i) == null) {
+                next[row >>> 6] |= 1L << row;
+            } else {
+                next[row >>> 6] &= ~(1L << row);
+            }
+        }
+        for (long word : next) {
+            if (word != 0) {
+                return next;
+            }
+        }
+        return null;
+    }
 
     /** Whether another version of the chunk has an equal value in a row, or none either. */
     public boolean hasValueOf(Chunk other, int row) {

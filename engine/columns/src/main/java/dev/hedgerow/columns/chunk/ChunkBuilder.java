@@ -40,7 +40,7 @@ public final class ChunkBuilder {
     private static final int DICTIONARY_BYTES_MAX = 8 << 20;
 
     /** A chunk with a text of more bytes keeps its texts as objects. */
-    private static final int PACKED_MAX = 256;
+    static final int PACKED_MAX = 256;
 
     /** An unfinished chunk keeps only values that are hardly larger than a reference to them. */
     private static final int UNFINISHED_INLINE_MAX = 64;
@@ -186,57 +186,8 @@ public final class ChunkBuilder {
      * @param old the rows that it lacks are null
      */
     public void copy(Chunk old, int end) {
-        if (old.form() == form) {
-            copyValues(old, Math.min(end, old.rows()));
-        }
         while (rows < end) {
             add(rows < old.rows() ? old.get(rows) : null);
-        }
-    }
-
-    private void copyValues(Chunk old, int end) {
-        int from = rows;
-        if (end <= from) {
-            return;
-        }
-        switch (old) {
-            case IntChunk integers -> {
-                int[] values = integers.values();
-                for (int row = from; row < end; row++) {
-                    numbers[row] = values[row];
-                }
-            }
-            case LongChunk integers ->
-                    System.arraycopy(integers.values(), from, numbers, from, end - from);
-            case DoubleChunk floats ->
-                    System.arraycopy(floats.values(), from, reals, from, end - from);
-            case TextChunk texts -> copyTexts(texts, from, end);
-            default -> {
-                while (rows < end) {
-                    add(old.get(rows));
-                }
-            }
-        }
-        for (int row = from; old.hasNulls() && row < end; row++) {
-            if (old.isNull(row)) {
-                nulls[row >>> 6] |= 1L << row;
-                hasNulls = true;
-            }
-        }
-        rows = end;
-    }
-
-    private void copyTexts(TextChunk old, int from, int end) {
-        int[] oldEnds = old.ends();
-        int begin = from == 0 ? 0 : oldEnds[from - 1];
-        int length = oldEnds[end - 1] - begin;
-        int at = end();
-        if (at + length > utf8.length) {
-            utf8 = Arrays.copyOf(utf8, Math.max(old.utf8().length + Chunk.ROWS, 2 * at + length));
-        }
-        System.arraycopy(old.utf8(), begin, utf8, at, length);
-        for (int row = from; row < end; row++) {
-            ends[row] = oldEnds[row] - begin + at;
         }
     }
 
@@ -276,8 +227,13 @@ public final class ChunkBuilder {
         return new IntChunk(small, missing);
     }
 
+    /** The largest dictionary that is worth it for so many rows. */
+    static double codesMax(long rows) {
+        return Math.min(CODES_MAX, CODES_MIN + DISTINCT_MAX * rows);
+    }
+
     private Chunk texts(long @Nullable [] missing) {
-        double max = Math.min(CODES_MAX, CODES_MIN + DISTINCT_MAX * (rowsBefore + rows));
+        double max = codesMax(rowsBefore + rows);
         var codes = new int[coded ? rows : 0];
         for (int row = 0; coded && row < rows; row++) {
             if ((nulls[row >>> 6] >>> row & 1) == 0) {

@@ -56,9 +56,11 @@ public record ChunkEditor(@Nullable Form form, Dictionary dictionary) {
     }
 
     Chunk changed(Chunk old, ChunkPatch changes) {
-        if (old instanceof ObjectChunk objects && old.rows() > 0) {
-            return objects.with(changes);
-        }
+        Chunk next = old.rows() == 0 ? null : old.with(changes);
+        return next == null ? encodedAgain(old, changes) : next;
+    }
+
+    private Chunk encodedAgain(Chunk old, ChunkPatch changes) {
         boolean coded =
                 (old.rows() == 0 || old instanceof CodeChunk) && dictionary.size() < CODES_MAX;
         var builder = new ChunkBuilder(form == null ? form(old, changes) : form, dictionary, coded);

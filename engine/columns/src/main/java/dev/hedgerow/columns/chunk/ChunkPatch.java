@@ -1,6 +1,8 @@
 package dev.hedgerow.columns.chunk;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The new values of at least one row of a chunk, in the order of the rows. Immutable. */
@@ -29,6 +31,20 @@ public final class ChunkPatch {
 
     public @Nullable Object value(int position) {
         return values[position];
+    }
+
+    Object valueOr(int position, Object ifNull) {
+        return Objects.requireNonNullElse(values[position], ifNull);
+    }
+
+    /** A value in UTF-8, which is empty for null. Null unless it is a text that is packed. */
+    byte @Nullable [] packed(int position) {
+        if (!(valueOr(position, "") instanceof String text)
+                || text.length() > ChunkBuilder.PACKED_MAX) {
+            return null;
+        }
+        byte[] utf8 = text.getBytes(StandardCharsets.UTF_8);
+        return utf8.length > ChunkBuilder.PACKED_MAX ? null : utf8;
     }
 
     /** An earlier patch of the chunk with these values. */

@@ -1,5 +1,6 @@
 package dev.hedgerow.columns.chunk;
 
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** Texts as codes of a dictionary. */
@@ -39,6 +40,20 @@ public final class CodeChunk extends Chunk {
     @Override
     public long bytes(int row) {
         return 2L + dictionary.utf8(codes[row]).length;
+    }
+
+    @Override
+    @Nullable Chunk with(ChunkPatch changes) {
+        int[] next = Arrays.copyOf(codes, rowsWith(changes));
+        for (int i = 0; i < changes.size(); i++) {
+            byte[] text = changes.packed(i);
+            if (text == null || dictionary.size() >= ChunkBuilder.codesMax(next.length)) {
+                return null;
+            }
+            next[changes.place(i)] =
+                    changes.value(i) == null ? 0 : dictionary.code(text, 0, text.length);
+        }
+        return new CodeChunk(next, dictionary, nullsWith(changes));
     }
 
     @Override

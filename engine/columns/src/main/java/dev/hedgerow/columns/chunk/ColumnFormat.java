@@ -58,8 +58,8 @@ public record ColumnFormat(
                     }
                     case CodeChunk texts -> packed(chunk, CODE, texts.codes(), 0);
                     case TextChunk texts ->
-                            packed(chunk, TEXT, texts.ends(), texts.utf8().length)
-                                    .put(texts.utf8());
+                            packed(chunk, TEXT, texts.ends(), texts.length())
+                                    .put(texts.utf8(), 0, texts.length());
                     case ObjectChunk objects -> objects(objects);
                 };
         return bytes.flip();

@@ -1,5 +1,6 @@
 package dev.hedgerow.columns.chunk;
 
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** Integers that fit into 32 bits. */
@@ -57,6 +58,18 @@ public final class IntChunk extends Chunk {
             kept += (int) (~((value - low) | (high - value)) >>> 63);
         }
         return kept;
+    }
+
+    @Override
+    @Nullable Chunk with(ChunkPatch changes) {
+        int[] next = Arrays.copyOf(values, rowsWith(changes));
+        for (int i = 0; i < changes.size(); i++) {
+            if (!(changes.valueOr(i, 0L) instanceof Long number) || number != number.intValue()) {
+                return null;
+            }
+            next[changes.place(i)] = number.intValue();
+        }
+        return new IntChunk(next, nullsWith(changes));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.hedgerow.columns.chunk;
 
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** Integers of 64 bits. */
@@ -53,6 +54,18 @@ public final class LongChunk extends Chunk {
             kept += value >= least && value <= greatest ? 1 : 0;
         }
         return kept;
+    }
+
+    @Override
+    @Nullable Chunk with(ChunkPatch changes) {
+        long[] next = Arrays.copyOf(values, rowsWith(changes));
+        for (int i = 0; i < changes.size(); i++) {
+            if (!(changes.valueOr(i, 0L) instanceof Long number)) {
+                return null;
+            }
+            next[changes.place(i)] = number;
+        }
+        return new LongChunk(next, nullsWith(changes));
     }
 
     @Override

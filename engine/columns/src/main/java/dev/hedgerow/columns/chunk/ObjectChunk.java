@@ -18,8 +18,12 @@ public final class ObjectChunk extends Chunk {
     private final boolean isText;
 
     private ObjectChunk(
-            @Nullable Object[] values, long valueBytes, long overflowBytes, boolean isText) {
-        super(nulls(values));
+            @Nullable Object[] values,
+            long @Nullable [] nulls,
+            long valueBytes,
+            long overflowBytes,
+            boolean isText) {
+        super(nulls);
         this.values = values;
         this.valueBytes = valueBytes;
         this.overflowBytes = overflowBytes;
@@ -36,7 +40,7 @@ public final class ObjectChunk extends Chunk {
             bytes += resident(value);
             overflow += overflow(value);
         }
-        return new ObjectChunk(values, bytes, overflow, isText);
+        return new ObjectChunk(values, nulls(values), bytes, overflow, isText);
     }
 
     private static long @Nullable [] nulls(@Nullable Object[] values) {
@@ -51,9 +55,9 @@ public final class ObjectChunk extends Chunk {
     }
 
     /** A changed copy, which does not look at the other values. */
+    @Override
     ObjectChunk with(ChunkPatch changes) {
-        int rows = Math.max(values.length, changes.place(changes.size() - 1) + 1);
-        @Nullable Object[] next = Arrays.copyOf(values, rows);
+        @Nullable Object[] next = Arrays.copyOf(values, rowsWith(changes));
         long bytes = valueBytes;
         long overflow = overflowBytes;
         boolean staysText = isText;
@@ -65,7 +69,7 @@ public final class ObjectChunk extends Chunk {
             staysText &= value == null || value instanceof String;
             next[row] = value;
         }
-        return new ObjectChunk(next, bytes, overflow, staysText);
+        return new ObjectChunk(next, nullsWith(changes), bytes, overflow, staysText);
     }
 
     /** The bytes of an entry in memory. Overflow values share the reference to their page. */

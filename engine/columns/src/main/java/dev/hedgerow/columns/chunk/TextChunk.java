@@ -2,12 +2,23 @@ package dev.hedgerow.columns.chunk;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/** Texts in UTF-8, in one array. */
+/**
+ * Texts in UTF-8, in one array.
+ *
+ * <p>The array of a chunk that grows has room after its last text, like a slice of Go. The first
+ * version that appends to the chunk writes there, and shares the array; any other copies it. No
+ * version reads beyond its own texts, so each stays immutable.
+ */
 public final class TextChunk extends Chunk {
+    /** The room of an array, as a share of its texts. */
+    private static final int ROOM_SHARE = 4;
+
     private final byte[] utf8;
     private final int[] ends;
+    private final AtomicBoolean ownsRoom = new AtomicBoolean(true);
 
     TextChunk(byte[] utf8, int[] ends, long @Nullable [] nulls) {
         super(nulls);
@@ -15,9 +26,14 @@ public final class TextChunk extends Chunk {
         this.ends = ends;
     }
 
-    /** The bytes of all rows, which the caller must not change. */
+    /** Begins with the bytes of all rows. The caller must not change it. */
     public byte[] utf8() {
         return utf8;
+    }
+
+    /** The bytes of all rows. */
+    int length() {
+        return from(rows());
     }
 
     int[] ends() {
@@ -66,6 +82,53 @@ public final class TextChunk extends Chunk {
     @Override
     public long bytes(int row) {
         return 2L + to(row) - from(row);
+    }
+
+    @Override
+    @Nullable Chunk with(ChunkPatch changes) {
+        var texts = new byte[changes.size()][];
+        int length = length();
+        for (int i = 0; i < texts.length; i++) {
+            byte[] text = changes.packed(i);
+            if (text == null) {
+                return null;
+            }
+            int row = changes.place(i);
+            texts[i] = text;
+            length += text.length - (row < rows() ? to(row) - from(row) : 0);
+        }
+        int[] nextEnds = Arrays.copyOf(ends, rowsWith(changes));
+        boolean grows = changes.place(0) >= rows() && nextEnds.length < ROWS;
+        boolean isInPlace = grows && length <= utf8.length && ownsRoom.getAndSet(false);
+        byte[] next = isInPlace ? utf8 : new byte[grows ? length + length / ROOM_SHARE : length];
+        int row = isInPlace ? rows() : 0;
+        for (int i = 0; i < texts.length; i++) {
+            int at = copy(row, changes.place(i), next, nextEnds);
+            System.arraycopy(texts[i], 0, next, at, texts[i].length);
+            row = changes.place(i);
+            nextEnds[row++] = at + texts[i].length;
+        }
+        var _ = copy(row, nextEnds.length, next, nextEnds);
+        return new TextChunk(next, nextEnds, nullsWith(changes));
+    }
+
+    /**
+     * Continues another version with the rows from {@code first} to before {@code end}, of which
+     * those after the last one are empty. Returns where their texts end.
+     */
+    private int copy(int first, int end, byte[] into, int[] intoEnds) {
+        int at = first == 0 ? 0 : intoEnds[first - 1];
+        int own = Math.clamp(rows(), first, end);
+        if (first < own) {
+            int shift = at - from(first);
+            System.arraycopy(utf8, from(first), into, at, to(own - 1) - from(first));
+            for (int row = first; row < own; row++) {
+                intoEnds[row] = ends[row] + shift;
+            }
+            at = intoEnds[own - 1];
+        }
+        Arrays.fill(intoEnds, own, end, at);
+        return at;
     }
 
     @Override

@@ -474,13 +474,13 @@ public final class Column {
     /** Approximate bytes that all values would need in memory. It reads no file. */
     long loadedBytes() {
         var loaded = new Footprint.Loaded();
-        chunks.measure(loaded, Chunk::bytes);
+        chunks.measure(loaded, Chunk.FOOTPRINT);
         return loaded.bytes();
     }
 
     public void measure(Footprint.Visitor visitor) {
         visitor.visit(dictionary, Dictionary::bytes);
-        chunks.measure(visitor, Chunk::bytes);
+        chunks.measure(visitor, Chunk.FOOTPRINT);
         SortedRows sorted = index.built();
         if (sorted != null) {
             visitor.visit(sorted, SortedRows.FOOTPRINT);
