@@ -12,6 +12,7 @@ import dev.hedgerow.store.load.BulkLoadRegistry;
 import dev.hedgerow.store.log.EntryLog.Versioned;
 import dev.hedgerow.store.log.StorageFormat;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -34,6 +35,9 @@ public final class VersionedReader implements Reader, AutoCloseable {
 
     private static final int SLICE_BYTES = 1 << 20;
 
+    /** After all stored keys. */
+    private static final byte[] END = {-1};
+
     private final Storage storage;
     private final Supplier<Storage.Cursor> cursors;
     private final RowCache recent;
@@ -46,6 +50,15 @@ public final class VersionedReader implements Reader, AutoCloseable {
     private final GroupBarrier barrier;
     private Storage.@Nullable Cursor cursor;
     private int cursorVersion;
+
+    /**
+     * The cursor has no entry from the first of these stored keys to before the second. New keys
+     * are often neighbours, so a transaction that checks thousands of them needs few seeks.
+     */
+    private byte[] gapFrom = END;
+
+    private byte[] gapTo = END;
+
     private long allowance;
     private boolean closed;
 
@@ -115,6 +128,8 @@ public final class VersionedReader implements Reader, AutoCloseable {
         if (version != cursorVersion && cursor != null) {
             cursor.close();
             cursor = null;
+            gapFrom = END;
+            gapTo = END;
         }
         cursorVersion = version;
     }
@@ -183,9 +198,29 @@ public final class VersionedReader implements Reader, AutoCloseable {
                 commitTimestamp.equals(CommitTimestamp.MAX)
                         ? null
                         : tail.find(key, commitTimestamp);
-        Optional<Entry> found = last == null ? stored(key) : entry(last);
+        Optional<Entry> found;
+        if (last == null) {
+            byte[] target = StorageFormat.versioned(key, commitTimestamp);
+            if (isInGap(target)) {
+                return Optional.empty();
+            }
+            found = stored(key, target);
+        } else {
+            found = entry(last);
+        }
         recent.populate(key, commitTimestamp, found);
         return found;
+    }
+
+    /** Whether a seek for a version would end at another key. */
+    private boolean isInGap(byte[] target) {
+        return Arrays.compareUnsigned(gapFrom, target) <= 0
+                && Arrays.compareUnsigned(target, gapTo) < 0
+                && !isVersionOf(gapTo, target);
+    }
+
+    private static boolean isVersionOf(byte[] found, byte[] target) {
+        return found.length == target.length && StorageFormat.sameKey(found, target);
     }
 
     private Optional<Entry> entry(Versioned write) {
@@ -194,23 +229,26 @@ public final class VersionedReader implements Reader, AutoCloseable {
         return entry(write.key(), write.stamp(), write.value());
     }
 
-    private Optional<Entry> stored(Key key) {
+    private Optional<Entry> stored(Key key, byte[] target) {
         Storage.Cursor at = cursor();
-        byte[] target = StorageFormat.versioned(key, commitTimestamp);
         at.seek(target);
-        while (isOnEntry(at)) {
-            byte[] found = at.key();
-            if (found.length != target.length || !StorageFormat.sameKey(found, target)) {
-                return Optional.empty();
-            }
+        byte[] found = here(at);
+        gapFrom = target;
+        gapTo = found;
+        while (isVersionOf(found, target)) {
             byte[] stored = value(at);
             CommitTimestamp written = written(at, stored);
             if (written != null) {
                 return entry(key, written, stored);
             }
             at.next();
+            found = here(at);
         }
         return Optional.empty();
+    }
+
+    private byte[] here(Storage.Cursor at) {
+        return isOnEntry(at) ? at.key() : END;
     }
 
     /**
