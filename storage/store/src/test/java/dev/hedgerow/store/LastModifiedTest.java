@@ -42,6 +42,26 @@ final class LastModifiedTest {
         assertThat(write("watched")).isEqualTo(change.stamp());
     }
 
+    /** Versionstamped keys follow all others in the entry. */
+    @Test
+    void changeIsFoundAmongKeysThatDoNotAscend() {
+        var change = store.lastModified(RANGE);
+        CommitTimestamp commit =
+                store.transact(
+                                TransactionOptions.DEFAULT,
+                                tx -> {
+                                    List.of("a", "x", "y", "z")
+                                            .forEach(name -> tx.put(SPACE.key(name), Tuple.of()));
+                                    tx.putVersionstamped(
+                                            SPACE,
+                                            Tuple.of("watched", Tuple.COMMIT_STAMP),
+                                            Tuple.of());
+                                    return true;
+                                })
+                        .stamp();
+        assertThat(change.stamp()).isEqualTo(commit);
+    }
+
     @Test
     void earlierCommitCountsAsAChange() {
         CommitTimestamp before = write("elsewhere");

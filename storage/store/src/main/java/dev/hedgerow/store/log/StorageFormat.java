@@ -59,6 +59,9 @@ public final class StorageFormat {
     private static final byte DATA = 1;
     public static final int SUFFIX = 10;
 
+    /** The store reads its own subspaces, below this number, from the log and from raw cursors. */
+    public static final int FIRST_SUBSPACE = 16;
+
     /** The offset of the key in stored bytes. */
     public static final int KEY = 1;
 

@@ -30,6 +30,7 @@ import dev.hedgerow.store.version.TombstoneRangeCache;
 import dev.hedgerow.store.version.VersionEdit;
 import dev.hedgerow.store.version.WriteTail;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
@@ -208,33 +209,36 @@ public final class Replica implements AutoCloseable {
                     "entry after %d applied at %d".formatted(entry.previous(), before.index()));
         }
         CommitTimestamp stamp = entry.stamp();
-        List<LoadRecord> records = group == RaftGroups.SYSTEM ? records(entry.writes()) : List.of();
+        // rows of bulk loads are invisible before the load is published
+        List<Versioned> changes = withoutLoaded(entry.writes());
+        // each pass over a large entry waits for memory, and most concern only these few rows
+        List<Versioned> own = ofStore(changes);
+        List<LoadRecord> records = group == RaftGroups.SYSTEM ? records(own) : List.of();
         List<KeyRange> loaded =
                 records.stream()
                         .filter(load -> load.published().isPresent())
                         .flatMap(load -> load.ranges().stream())
                         .toList();
-        // rows of bulk loads are invisible before the load is published
-        List<Versioned> changes = withoutLoaded(entry.writes());
         tombstoneRanges.beforeWrite(changes, !loaded.isEmpty(), stamp);
         var next = new Position(before.index() + 1, stamp);
         Batch batch = batch(group, entry, new StoredPosition(next, position));
-        Optional<Position> added = addGroup(changes, batch);
+        Optional<Position> added = addGroup(own, batch);
         store(batch, changes);
         loads.apply(records);
-        List<KeyRange> signalled = loads.fences().apply(changes);
+        List<KeyRange> signalled = loads.fences().apply(own);
         signalled.addAll(loaded);
-        Scopes.announce(changes, horizon);
+        Scopes.announce(own, horizon);
         if (loaded.isEmpty()) {
             tail.add(changes);
             rows.onCommit(changes);
         } else {
             invalidateCaches(stamp);
         }
-        watches.onCommit(changes, loaded, stamp);
+        List<Key> keys = sortedKeys(changes);
+        watches.onCommit(changes, keys, loaded, stamp);
         publish(group, entry, added);
         visible.run();
-        watches.committed(changes, signalled);
+        watches.committed(keys, signalled);
     }
 
     private void invalidateCaches(CommitTimestamp upTo) {
@@ -300,6 +304,24 @@ public final class Replica implements AutoCloseable {
             }
             return global.isPresent() ? next.withGlobalChange(catalog, global.get()) : next;
         });
+    }
+
+    private static List<Versioned> ofStore(List<Versioned> writes) {
+        var own = new ArrayList<Versioned>();
+        for (Versioned write : writes) {
+            if (write.key().subspace() < StorageFormat.FIRST_SUBSPACE) {
+                own.add(write);
+            }
+        }
+        return own;
+    }
+
+    private static List<Key> sortedKeys(List<Versioned> writes) {
+        var keys = new ArrayList<Key>(writes.size());
+        writes.forEach(write -> keys.add(write.key()));
+        // the keys of a transaction are nearly sorted, so this takes linear time
+        Collections.sort(keys);
+        return keys;
     }
 
     private static List<LoadRecord> records(List<Versioned> writes) {

@@ -8,7 +8,6 @@ import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.log.EntryLog.Versioned;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -65,14 +64,22 @@ public final class WatchRegistry {
         return change;
     }
 
-    /** Called before the writes become visible. The newest of them has this timestamp. */
-    void onCommit(List<Versioned> writes, List<KeyRange> ranges, CommitTimestamp commitTimestamp) {
+    /**
+     * Called before the writes become visible. The newest of them has this timestamp.
+     *
+     * @param sorted their keys
+     */
+    void onCommit(
+            List<Versioned> writes,
+            List<Key> sorted,
+            List<KeyRange> ranges,
+            CommitTimestamp commitTimestamp) {
         announcing.lock();
         try {
             announced = announced.max(commitTimestamp);
             recorders.forEach(each -> each.onCommit(writes, ranges, commitTimestamp));
             for (RangeChange change : changes) {
-                if (change.isMetBy(writes, ranges)) {
+                if (isChanged(change.range, sorted, ranges)) {
                     change.commitTimestamp = change.commitTimestamp.max(commitTimestamp);
                 }
             }
@@ -95,18 +102,11 @@ public final class WatchRegistry {
         }
     }
 
-    /** Called after the writes have become visible. */
-    void committed(List<Versioned> writes, List<KeyRange> ranges) {
-        if (watches.isEmpty()) {
-            return;
-        }
-        var keys = new ArrayList<Key>(writes.size());
-        writes.forEach(write -> keys.add(write.key()));
-        // the keys of a transaction are nearly sorted, so this takes linear time
-        Collections.sort(keys);
+    /** Called after the writes of these keys have become visible. */
+    void committed(List<Key> sorted, List<KeyRange> ranges) {
         for (RangeWatch watch : watches) {
             for (KeyRange range : watch.ranges) {
-                if (isChanged(range, keys, ranges)) {
+                if (isChanged(range, sorted, ranges)) {
                     watch.fire();
                     break;
                 }
@@ -132,15 +132,6 @@ public final class WatchRegistry {
 
         RangeChange(KeyRange range) {
             this.range = range;
-        }
-
-        private boolean isMetBy(List<Versioned> writes, List<KeyRange> ranges) {
-            for (Versioned write : writes) {
-                if (range.contains(write.key())) {
-                    return true;
-                }
-            }
-            return ranges.stream().anyMatch(range::intersects);
         }
 
         @Override

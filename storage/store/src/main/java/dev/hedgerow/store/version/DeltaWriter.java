@@ -31,9 +31,6 @@ public final class DeltaWriter {
 
     private static final int DELTAS_MAX = 255;
 
-    /** The store reads its own subspaces, below this number, from the log and from raw cursors. */
-    private static final int FIRST_SUBSPACE = 16;
-
     /** Garbage collection lets commits go on after it has encoded values of this size. */
     private static final long GARBAGE_PART_BYTES = 8 << 20;
 
@@ -90,7 +87,7 @@ public final class DeltaWriter {
     private static boolean isVersion(Batch.Write write) {
         return !(write instanceof Batch.DeleteRange)
                 && StorageFormat.isData(write.key())
-                && StorageFormat.subspace(write.key()) >= FIRST_SUBSPACE;
+                && StorageFormat.subspace(write.key()) >= StorageFormat.FIRST_SUBSPACE;
     }
 
     private static boolean isLargeValue(Batch.Write write) {

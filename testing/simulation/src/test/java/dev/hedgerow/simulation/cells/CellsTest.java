@@ -118,7 +118,7 @@ final class CellsTest {
                     new Case(
                             "horizon known to readers",
                             "store.replica.Replica",
-                            "Scopes.announce(changes, horizon);",
+                            "Scopes.announce(own, horizon);",
                             ""),
                     new Case(
                             "protections by scope",
