@@ -1,6 +1,7 @@
 package dev.hedgerow.columns.open;
 
 import dev.hedgerow.columns.table.OpenValueMapper;
+import dev.hedgerow.columns.table.RowSet;
 import dev.hedgerow.cypher.Direction;
 import dev.hedgerow.cypher.ValueRange;
 import dev.hedgerow.graph.EntityKey;
@@ -12,7 +13,6 @@ import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.OpenValues;
 import java.util.AbstractSet;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Iterator;
@@ -42,13 +42,13 @@ final class OpenReadLog {
     private final OpenTables base;
     private final Reads nodes = new Reads();
     private final Reads relationships = new Reads();
-    private final BitSet outgoing = new BitSet();
-    private final BitSet incoming = new BitSet();
+    private final RowSet outgoing = new RowSet();
+    private final RowSet incoming = new RowSet();
     private final Map<Searched, Sought> searches = new LinkedHashMap<>();
 
     /** What was read of a table. */
     private static final class Reads {
-        private final BitSet rows = new BitSet();
+        private final RowSet rows = new RowSet();
         private final Set<String> labels = new LinkedHashSet<>();
 
         boolean covers(Collection<String> others) {
@@ -110,7 +110,7 @@ final class OpenReadLog {
     }
 
     void add(boolean isNode, int row) {
-        of(isNode).rows.set(row);
+        of(isNode).rows.add(row);
     }
 
     void addScan(boolean ofNodes, Set<String> labels) {
@@ -119,10 +119,10 @@ final class OpenReadLog {
 
     void addNeighbours(int node, Direction direction) {
         if (direction != Direction.INCOMING) {
-            outgoing.set(node);
+            outgoing.add(node);
         }
         if (direction != Direction.OUTGOING) {
-            incoming.set(node);
+            incoming.add(node);
         }
     }
 
@@ -160,7 +160,7 @@ final class OpenReadLog {
                     "Internal error: the reads were not recorded; report this as a bug");
         }
         var adjacencies = new ArrayList<ReadSet.Adjacency>();
-        if (outgoing.cardinality() + incoming.cardinality() > ENTRIES_MAX) {
+        if (outgoing.size() + incoming.size() > ENTRIES_MAX) {
             relationships.labels.add(ANY);
         } else {
             for (boolean isOutgoing : List.of(true, false)) {

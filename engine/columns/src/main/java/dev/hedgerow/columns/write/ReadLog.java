@@ -4,13 +4,13 @@ import dev.hedgerow.columns.read.TablesGraph;
 import dev.hedgerow.columns.table.EdgeTable;
 import dev.hedgerow.columns.table.GraphTables;
 import dev.hedgerow.columns.table.NodeTable;
+import dev.hedgerow.columns.table.RowSet;
 import dev.hedgerow.cypher.ValueRange;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Statement.ReadSet;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.schema.Property;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -31,10 +31,10 @@ final class ReadLog {
     private final Set<String> types = new HashSet<>();
     private final Set<EntityKey.NodeKey> absent = new LinkedHashSet<>();
     private final Map<List<Integer>, SoughtValues> searches = new LinkedHashMap<>();
-    private final BitSet[] nodes;
-    private final BitSet[] relationships;
-    private final BitSet[] outgoing;
-    private final BitSet[] incoming;
+    private final RowSet[] nodes;
+    private final RowSet[] relationships;
+    private final RowSet[] outgoing;
+    private final RowSet[] incoming;
     private boolean isSkipped;
 
     ReadLog(GraphTables base) {
@@ -45,8 +45,8 @@ final class ReadLog {
         this.incoming = sets(base.edges().size());
     }
 
-    private static BitSet[] sets(int size) {
-        return IntStream.range(0, size).mapToObj(_ -> new BitSet()).toArray(BitSet[]::new);
+    private static RowSet[] sets(int size) {
+        return IntStream.range(0, size).mapToObj(_ -> new RowSet()).toArray(RowSet[]::new);
     }
 
     /** All nodes of a type, by the place of the type. */
@@ -68,10 +68,10 @@ final class ReadLog {
     }
 
     /** Entities that the statement created are not in the base version. */
-    private static void add(BitSet[] sets, long number, int size) {
+    private static void add(RowSet[] sets, long number, int size) {
         int row = TablesGraph.row(number);
         if (row < size) {
-            sets[TablesGraph.typeOrdinal(number)].set(row);
+            sets[TablesGraph.typeOrdinal(number)].add(row);
         }
     }
 
@@ -95,7 +95,7 @@ final class ReadLog {
     void addNeighbours(int type, boolean isOutgoing, long node) {
         int row = TablesGraph.row(node);
         if (row < base.nodes().get(TablesGraph.typeOrdinal(node)).rows().size()) {
-            (isOutgoing ? outgoing : incoming)[type].set(row);
+            (isOutgoing ? outgoing : incoming)[type].add(row);
         }
     }
 
@@ -127,7 +127,7 @@ final class ReadLog {
         }
         for (int i = 0; i < nodes.length; i++) {
             NodeTable table = base.nodes().get(i);
-            if (nodes[i].cardinality() > max) {
+            if (nodes[i].size() > max) {
                 whole.add(table.type().name());
             } else if (!whole.contains(table.type().name())) {
                 nodes[i].stream().forEach(row -> entities.add(table.identity(row)));
@@ -137,7 +137,7 @@ final class ReadLog {
             EdgeTable table = base.edges().get(i);
             boolean many =
                     Stream.of(relationships[i], outgoing[i], incoming[i])
-                            .anyMatch(set -> set.cardinality() > max);
+                            .anyMatch(set -> set.size() > max);
             if (many) {
                 whole.add(table.type().name());
                 continue;
@@ -150,7 +150,7 @@ final class ReadLog {
     }
 
     private List<ReadSet.Adjacency> adjacencies(
-            EdgeTable table, String nodeType, BitSet rows, boolean isOutgoing) {
+            EdgeTable table, String nodeType, RowSet rows, boolean isOutgoing) {
         NodeTable ends = base.nodes().get(base.nodeType(nodeType));
         return rows.stream()
                 .mapToObj(row ->
@@ -172,7 +172,7 @@ final class ReadLog {
     private long count(int max) {
         return Stream.of(nodes, relationships, outgoing, incoming)
                         .flatMap(Stream::of)
-                        .mapToLong(BitSet::cardinality)
+                        .mapToLong(RowSet::size)
                         .filter(size -> size <= max)
                         .sum()
                 + searches.values().stream()
