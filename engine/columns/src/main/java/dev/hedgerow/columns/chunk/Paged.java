@@ -233,6 +233,7 @@ public final class Paged<T> {
             return pages[index >>> SHIFT][index & MASK];
         }
 
+        @SuppressWarnings("ReferenceEquality") // what the old list has is shared
         void put(int index, @Nullable Object entry) {
             int page = index >>> SHIFT;
             if (page == pages.length) {
@@ -253,6 +254,7 @@ public final class Paged<T> {
         }
 
         /** The changed list, or else the old one. The editor cannot be used afterwards. */
+        @SuppressWarnings("ReferenceEquality")
         public Paged<T> build() {
             return pages == old.pages ? old : new Paged<>(pages, size);
         }

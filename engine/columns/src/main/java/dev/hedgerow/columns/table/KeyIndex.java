@@ -195,6 +195,7 @@ public final class KeyIndex {
         }
 
         /** The copy of a group that only this editor has. */
+        @SuppressWarnings("ReferenceEquality")
         private long[][] ownGroup(int number) {
             long[][] group = Objects.requireNonNull(groups.get(number));
             if (group == old.groups.get(number)) {

@@ -60,7 +60,7 @@ final class ColumnTest {
 
     /** Mostly appends, with gaps and nulls, and rarely a value for another encoding. */
     private Version changed(Version old, Function<Random, Object> usual) {
-        var values = new TreeMap<>(old.values());
+        var values = new TreeMap<Integer, @Nullable Object>(old.values());
         var patch = new ColumnPatch();
         boolean appends = random.nextInt(4) > 0;
         for (int left = 1 + random.nextInt(random.nextInt(20) == 0 ? 800 : 4); left > 0; left--) {
