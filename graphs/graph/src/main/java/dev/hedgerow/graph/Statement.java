@@ -30,7 +30,8 @@ public record Statement(String text, ReadSet reads) {
      * @param schemaVersion the version that the statement read, and to which the changes conform
      * @param epoch the epoch of the {@link Commit.Lineage} that the statement read
      * @param changes at most one for each entity; not copied, so that a long list can be computed
-     *     while it is read. An update has the entity before and after it.
+     *     while it is read, best as {@link ChangeColumns}. An update has the entity before and
+     *     after it.
      * @param unchanged the entities that it wrote without effect, which conflict like the others
      * @param message at most 4,096 characters, may be empty
      */

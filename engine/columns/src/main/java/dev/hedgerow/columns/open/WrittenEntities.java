@@ -2,13 +2,14 @@ package dev.hedgerow.columns.open;
 
 import dev.hedgerow.columns.chunk.ColumnPatch;
 import dev.hedgerow.columns.table.WrittenRows;
-import dev.hedgerow.graph.Change;
+import dev.hedgerow.graph.ChangeColumns.States;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.OpenValues;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.IntFunction;
@@ -69,25 +70,14 @@ final class WrittenEntities {
 
     /** One change for each key that differs. Those of a large statement are computed on demand. */
     WrittenRows changes(OpenTables before, OpenTables after) {
-        var changes = new WrittenRows(isCompact);
+        var changes = new WrittenRows(after.schema(), isCompact);
         for (boolean isNode : List.of(true, false)) {
             if (!of(isNode).isEmpty()) {
-                // No other transaction can name a new entity with a random id.
-                changes.add(
-                        of(isNode).sortedRows(),
-                        new Difference(before, after, isNode)::change,
-                        row ->
-                                before.table(isNode).exists(row)
-                                        || after.table(isNode).identities().has(row),
-                        row -> key(after, isNode, row));
+                changes.add(of(isNode).sortedRows(), new Difference(before, after, isNode));
             }
         }
         if (!retired.isEmpty()) {
-            changes.add(
-                    IntStream.range(0, retired.size()).toArray(),
-                    i -> retirement(after, retired.get(i)),
-                    _ -> false,
-                    i -> key(retired.get(i)));
+            changes.add(IntStream.range(0, retired.size()).toArray(), new Retirements(retired));
         }
         return changes;
     }
@@ -108,16 +98,21 @@ final class WrittenEntities {
         return Optional.of(isNode ? OpenRow.NODE : OpenRow.RELATIONSHIP);
     }
 
-    private static Change retirement(OpenTables tables, UUID id) {
-        return Change.of(
-                tables.schema(),
-                EntityKey.NodeKey.of(OpenRow.RETIRED, id),
-                Optional.empty(),
-                Optional.of(Map.of(OpenRow.ID, id)));
+    /** The new rows that mark ids as retired. */
+    private record Retirements(List<UUID> ids) implements WrittenRows.Difference {
+        @Override
+        public EntityKey key(int row) {
+            return EntityKey.NodeKey.of(OpenRow.RETIRED, ids.get(row));
+        }
+
+        @Override
+        public States states(int row) {
+            return new States(null, Map.of(OpenRow.ID, ids.get(row)));
+        }
     }
 
     /** Two versions of the nodes, or of the relationships. */
-    private static final class Difference {
+    private static final class Difference implements WrittenRows.Difference {
         private final OpenTables after;
         private final boolean ofNodes;
         private final OpenTable old;
@@ -134,33 +129,43 @@ final class WrittenEntities {
             properties = new ChangedProperties(old.properties(), now.properties());
         }
 
+        @Override
+        public EntityKey key(int row) {
+            return WrittenEntities.key(after, ofNodes, row);
+        }
+
+        /** A new entity with a random id has no name for others. */
+        @Override
+        public boolean isNamed(int row) {
+            return old.exists(row) || now.identities().has(row);
+        }
+
         /**
          * An entity that was deleted and created again has two rows. The new one has its change.
          */
-        @Nullable Change change(int row) {
-            EntityKey key = key(after, ofNodes, row);
-            IntPredicate hasKey = other -> key(after, ofNodes, other).equals(key);
+        @Override
+        public @Nullable States states(int row) {
+            IntPredicate hasKey = other -> key(other).equals(key(row));
             if (!now.exists(row) && (!old.exists(row) || now.find(now.id(row), hasKey) >= 0)) {
                 return null;
             }
             int oldRow = old.exists(row) ? row : old.find(now.id(row), hasKey);
-            Optional<Map<Integer, Object>> was = values(old, oldRow, properties::before);
-            Optional<Map<Integer, Object>> is = values(now, row, properties::after);
-            return was.equals(is) ? null : Change.of(after.schema(), key, was, is);
+            Map<Integer, Object> was = values(old, oldRow, properties::before);
+            Map<Integer, Object> is = values(now, row, properties::after);
+            return Objects.equals(was, is) ? null : new States(was, is);
         }
 
         /** A statement never changes the identity of a row. */
-        private Optional<Map<Integer, Object>> values(
+        private @Nullable Map<Integer, Object> values(
                 OpenTable table, int row, IntFunction<OpenValues.ByName> view) {
             return table.exists(row)
-                    ? Optional.of(
-                            new OpenRow(
-                                            table.id(row),
-                                            table.labelList(row),
-                                            identities.of(row),
-                                            view.apply(row))
-                                    .values(ofNodes))
-                    : Optional.empty();
+                    ? new OpenRow(
+                                    table.id(row),
+                                    table.labelList(row),
+                                    identities.of(row),
+                                    view.apply(row))
+                            .values(ofNodes)
+                    : null;
         }
     }
 }

@@ -1,14 +1,16 @@
 package dev.hedgerow.columns.table;
 
 import dev.hedgerow.graph.Change;
+import dev.hedgerow.graph.ChangeColumns;
+import dev.hedgerow.graph.ChangeColumns.States;
 import dev.hedgerow.graph.EntityKey;
+import dev.hedgerow.schema.Schema;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Objects;
-import java.util.RandomAccess;
-import java.util.function.IntFunction;
-import java.util.function.IntPredicate;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -17,96 +19,122 @@ import org.jspecify.annotations.Nullable;
  * were.
  */
 public final class WrittenRows {
+    private final Schema schema;
     private final boolean isOnDemand;
-    private final Parts<Change> changes = new Parts<>();
-    private final Parts<EntityKey> unchanged = new Parts<>();
+    private final List<Change> computed = new ArrayList<>();
+    private final Selection changed = new Selection();
+    private final Selection unchanged = new Selection();
+
+    /** Two versions of the rows of one table. */
+    public interface Difference {
+        EntityKey key(int row);
+
+        /** Null for a row that has not changed. */
+        @Nullable States states(int row);
+
+        /** Whether another transaction can name the entity of a row. */
+        default boolean isNamed(int row) {
+            return true;
+        }
+    }
 
     /**
      * @param isOnDemand whether a change is computed each time that it is read, so that millions
      *     need no memory
      */
-    public WrittenRows(boolean isOnDemand) {
+    public WrittenRows(Schema schema, boolean isOnDemand) {
+        this.schema = schema;
         this.isOnDemand = isOnDemand;
     }
 
-    /**
-     * Appends some rows.
-     *
-     * @param change null for a row that has not changed
-     * @param isNamed whether another transaction can name such a row
-     */
-    public void add(
-            int[] rows,
-            IntFunction<@Nullable Change> change,
-            IntPredicate isNamed,
-            IntFunction<EntityKey> key) {
-        var computed = new ArrayList<Change>();
+    /** Appends some rows of a table. */
+    public void add(int[] rows, Difference table) {
         IntStream.Builder differing = IntStream.builder();
         IntStream.Builder same = IntStream.builder();
         for (int row : rows) {
-            Change found = change.apply(row);
-            if (found == null) {
-                if (isNamed.test(row)) {
+            States states = table.states(row);
+            if (states == null) {
+                if (table.isNamed(row)) {
                     same.add(row);
                 }
             } else if (isOnDemand) {
                 differing.add(row);
             } else {
-                computed.add(found);
+                computed.add(states.toChange(schema, table.key(row)));
             }
         }
-        changes.append(computed.size(), computed::get);
-        changes.append(
-                differing.build().toArray(), row -> Objects.requireNonNull(change.apply(row)));
-        unchanged.append(same.build().toArray(), key);
+        changed.append(differing.build().toArray(), table);
+        unchanged.append(same.build().toArray(), table);
     }
 
     /** At most one for each entity. */
     public List<Change> changes() {
-        return changes;
+        return isOnDemand ? new OnDemand() : computed;
     }
 
     /** An entity that was deleted and created again has two rows, and can also be among these. */
     public List<EntityKey> unchanged() {
-        return unchanged;
+        return new AbstractList<>() {
+            @Override
+            public int size() {
+                return unchanged.size;
+            }
+
+            @Override
+            public EntityKey get(int index) {
+                return unchanged.part(index).key(index);
+            }
+        };
     }
 
-    /** A concatenation of lists whose elements are computed. */
-    private static final class Parts<T> extends AbstractList<T> implements RandomAccess {
-        private final List<Part<T>> parts = new ArrayList<>();
-        private int size;
-
-        private record Part<T>(int first, IntFunction<T> elements) {}
-
-        void append(int[] rows, IntFunction<T> ofRow) {
-            append(rows.length, i -> ofRow.apply(rows[i]));
-        }
-
-        void append(int count, IntFunction<T> elements) {
-            if (count > 0) {
-                parts.add(new Part<>(size, elements));
-                size += count;
-            }
-        }
-
+    private final class OnDemand extends AbstractList<Change> implements ChangeColumns {
         @Override
         public int size() {
-            return size;
+            return changed.size;
         }
 
         @Override
-        public T get(int index) {
-            Objects.checkIndex(index, size);
-            int low = 0;
-            for (int high = parts.size() - 1; low < high; ) {
-                int middle = (low + high + 1) >>> 1;
-                if (parts.get(middle).first() <= index) {
-                    low = middle;
-                } else {
-                    high = middle - 1;
-                }
+        public Change get(int index) {
+            return states(index).toChange(schema, key(index));
+        }
+
+        @Override
+        public EntityKey key(int index) {
+            return changed.part(index).key(index);
+        }
+
+        @Override
+        public States states(int index) {
+            return changed.part(index).states(index);
+        }
+    }
+
+    /** Rows of several tables, numbered consecutively. */
+    private static final class Selection {
+        /** By the index of their first row. */
+        private final NavigableMap<Integer, Part> parts = new TreeMap<>();
+
+        private int size;
+
+        private record Part(int first, int[] rows, Difference table) {
+            EntityKey key(int index) {
+                return table.key(rows[index - first]);
             }
-            return parts.get(low).elements().apply(index - parts.get(low).first());
+
+            States states(int index) {
+                return Objects.requireNonNull(table.states(rows[index - first]));
+            }
+        }
+
+        void append(int[] rows, Difference table) {
+            if (rows.length > 0) {
+                parts.put(size, new Part(size, rows, table));
+                size += rows.length;
+            }
+        }
+
+        Part part(int index) {
+            return parts.floorEntry(Objects.checkIndex(index, size)).getValue();
         }
     }
 }

@@ -8,11 +8,12 @@ import dev.hedgerow.columns.table.EntityTable;
 import dev.hedgerow.columns.table.GraphTables;
 import dev.hedgerow.columns.table.TableRow;
 import dev.hedgerow.columns.table.WrittenRows;
-import dev.hedgerow.graph.Change;
+import dev.hedgerow.graph.ChangeColumns.States;
 import dev.hedgerow.graph.EntityKey;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -46,15 +47,13 @@ final class ChangedRows {
 
     /** One change for each key that differs; see {@link WrittenRows}. */
     WrittenRows changes(GraphTables before, GraphTables after, boolean isOnDemand) {
-        var changes = new WrittenRows(isOnDemand);
+        var changes = new WrittenRows(after.schema(), isOnDemand);
         for (boolean isNode : List.of(true, false)) {
             of(isNode)
                     .forEach((place, rows) ->
                             changes.add(
                                     rows.sortedRows(),
-                                    new Difference(before, after, isNode, place)::change,
-                                    _ -> true,
-                                    row -> after.identity(after.table(isNode, place), row)));
+                                    new Difference(before, after, isNode, place)));
         }
         return changes;
     }
@@ -75,7 +74,7 @@ final class ChangedRows {
     }
 
     /** Two versions of a table. */
-    private static final class Difference {
+    private static final class Difference implements WrittenRows.Difference {
         private final GraphTables before;
         private final GraphTables after;
         private final EntityTable old;
@@ -89,27 +88,33 @@ final class ChangedRows {
             now = after.table(ofNodes, place);
         }
 
+        @Override
+        public EntityKey key(int row) {
+            return after.identity(now, row);
+        }
+
         /**
          * An entity that was deleted and created again has two rows. The new one has its change.
          */
-        @Nullable Change change(int row) {
-            EntityKey key = after.identity(now, row);
+        @Override
+        public @Nullable States states(int row) {
             boolean isNew = row >= old.rows().size();
             boolean exists = now.rows().exists(row);
             if (!exists
                     && (isNew
-                            || (now.rows().size() > old.rows().size() && find(after, key) >= 0))) {
+                            || (now.rows().size() > old.rows().size()
+                                    && find(after, key(row)) >= 0))) {
                 return null;
             }
             int oldRow =
                     !isNew
                             ? row
-                            : now.rows().deleted() > old.rows().deleted() ? find(before, key) : -1;
-            Optional<Map<Integer, Object>> was =
-                    oldRow < 0 ? Optional.empty() : Optional.of(new TableRow(old, oldRow));
-            Optional<Map<Integer, Object>> is =
-                    exists ? Optional.of(new TableRow(now, row)) : Optional.empty();
-            return was.equals(is) ? null : Change.of(after.schema(), key, was, is);
+                            : now.rows().deleted() > old.rows().deleted()
+                                    ? find(before, key(row))
+                                    : -1;
+            Map<Integer, Object> was = oldRow < 0 ? null : new TableRow(old, oldRow);
+            Map<Integer, Object> is = exists ? new TableRow(now, row) : null;
+            return Objects.equals(was, is) ? null : new States(was, is);
         }
 
         private int find(GraphTables tables, EntityKey key) {

@@ -2,6 +2,8 @@ package dev.hedgerow.graph.write;
 
 import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.graph.Change;
+import dev.hedgerow.graph.ChangeColumns;
+import dev.hedgerow.graph.ChangeColumns.States;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Statement;
 import dev.hedgerow.graph.WriteOutcome;
@@ -48,6 +50,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongConsumer;
+import java.util.function.ObjIntConsumer;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,6 +70,7 @@ public final class StatementWriter {
 
     private final GraphContext context;
     private final Statement.Write write;
+    private final ChangeColumns changes;
     private final RowMapper rows;
     private final ReadCheck reads;
     private final Committer committer;
@@ -74,6 +79,7 @@ public final class StatementWriter {
     public StatementWriter(GraphContext context, Statement.Write write) {
         this.context = context;
         this.write = write;
+        changes = ChangeColumns.of(write.changes());
         rows = context.rows(write.schemaVersion());
         reads = new ReadCheck(write.statement().reads(), rows);
         committer = new Committer(context);
@@ -118,7 +124,7 @@ public final class StatementWriter {
                     Committer.requireSchema(branch, write.schemaVersion());
                     try (ExternalSorter sorter = newSorter();
                             var memory = new MemoryReservation()) {
-                        Written written = sort(sorter);
+                        Set<Integer> types = sort(sorter);
                         BranchOverlay now = BranchOverlay.snapshot(context, branch, tx);
                         reads.depend(tx, now.space());
                         Optional<Set<Key>> changed = changedSince(branch, now, tx);
@@ -126,9 +132,9 @@ public final class StatementWriter {
                         // need not conflict with it.
                         boolean isByType =
                                 size > TargetBranch.POINT_READS_MAX
-                                        && written.areUpdates()
                                         && changed.isPresent()
-                                        && branch.pendingVersion() == 0;
+                                        && branch.pendingVersion() == 0
+                                        && onlyUpdates();
                         var target =
                                 TargetBranch.in(
                                         tx,
@@ -137,14 +143,10 @@ public final class StatementWriter {
                                         isByType ? TargetBranch.POINT_READS_MAX : size,
                                         new SourceLocations());
                         if (isByType) {
-                            written.types()
-                                    .forEach(type ->
-                                            tx.addReadConflict(
-                                                    now.space()
-                                                            .rows(
-                                                                    rows.schema()
-                                                                            .find(type)
-                                                                            .orElseThrow())));
+                            types.forEach(type ->
+                                    tx.addReadConflict(
+                                            now.space()
+                                                    .rows(rows.schema().find(type).orElseThrow())));
                         }
                         var premises =
                                 new Premises(
@@ -178,13 +180,13 @@ public final class StatementWriter {
                                 reads,
                                 changedSince(head.branch(), head.layers(), head.now()),
                                 _ -> {});
-                CheckedChanges changes = check(sorter, target, premises, locked.newSink(), _ -> {});
+                CheckedChanges checked = check(sorter, target, premises, locked.newSink(), _ -> {});
                 locked.finish();
                 return committer.commit(
                         request,
                         (_, branch) -> {
                             locked.requireSame(branch);
-                            return changes;
+                            return checked;
                         });
             }
         }
@@ -200,42 +202,33 @@ public final class StatementWriter {
         return new ExternalSorter(context.loads().folder(), context.loads().partBytes());
     }
 
-    /** The numbers of the written types, and whether no row is inserted or deleted. */
-    private record Written(Set<Integer> types, boolean areUpdates) {}
-
-    /**
-     * Sorts the keys with the indexes of their changes, whose values stay in the columns.
-     *
-     * @throws WriteRejected if a value is invalid
-     */
-    private Written sort(ExternalSorter sorter) {
+    /** Sorts the keys with the indexes of their changes, and returns the numbers of their types. */
+    private Set<Integer> sort(ExternalSorter sorter) {
         var types = new HashSet<Integer>();
-        boolean areUpdates = true;
-        var violations = new LoadViolations(VIOLATIONS_MAX);
-        int index = 0;
-        for (Change change : write.changes()) {
-            Ref ref = Ref.of(change);
-            types.add(ref.type());
-            areUpdates &= change.kind() == Change.Kind.UPDATED;
-            if (!ref.isHidden()) {
-                checkValues(change, rows.of(ref).check(), violations);
-            }
-            sorter.add(
-                    SortKeys.of(ref), ByteBuffer.allocate(Integer.BYTES).putInt(index++).array());
+        ObjIntConsumer<EntityKey> add =
+                (key, index) -> {
+                    Ref ref = rows.ref(key);
+                    types.add(ref.type());
+                    sorter.add(
+                            SortKeys.of(ref),
+                            ByteBuffer.allocate(Integer.BYTES).putInt(index).array());
+                };
+        for (int index = 0; index < write.changes().size(); index++) {
+            add.accept(changes.key(index), index);
         }
-        for (EntityKey key : write.unchanged()) {
-            Ref ref = rows.ref(key);
-            types.add(ref.type());
-            sorter.add(
-                    SortKeys.of(ref), ByteBuffer.allocate(Integer.BYTES).putInt(UNCHANGED).array());
-        }
-        WriteRejected.unlessEmpty(violations);
-        return new Written(types, areUpdates);
+        write.unchanged().forEach(key -> add.accept(key, UNCHANGED));
+        return types;
     }
 
-    private static void checkValues(Change change, RowCheck check, Violations violations) {
-        Map<Integer, Object> before = change.oldValues().orElse(null);
-        Map<Integer, Object> after = change.newValues().orElse(null);
+    private boolean onlyUpdates() {
+        return IntStream.range(0, write.changes().size())
+                .allMatch(index -> changes.states(index).kind() == Change.Kind.UPDATED);
+    }
+
+    private void checkValues(TargetType type, byte[] key, States states, Violations violations) {
+        Map<Integer, Object> before = states.before();
+        Map<Integer, Object> after = states.after();
+        RowCheck check = type.rows().check();
         if (after == null || check.accepts(before, after)) {
             return;
         }
@@ -250,7 +243,7 @@ public final class StatementWriter {
             }
         }
         RowCheck.Mode mode = before == null ? RowCheck.Mode.WHOLE : RowCheck.Mode.PARTIAL;
-        if (check.checkTyped(changed, change.key().toString(), mode)
+        if (check.checkTyped(changed, rows.key(type.ref(key)).toString(), mode)
                 instanceof RowCheck.Refused(List<Violation> all)) {
             all.forEach(violations::add);
         }
@@ -268,6 +261,7 @@ public final class StatementWriter {
             ChangeSink sink,
             LongConsumer memory) {
         var violations = new LoadViolations(VIOLATIONS_MAX);
+        var invalid = new LoadViolations(VIOLATIONS_MAX);
         CheckOptions options =
                 CheckOptions.direct()
                         .withSeenNodes(premises::isUnchanged)
@@ -282,24 +276,23 @@ public final class StatementWriter {
                     premises.require(type, key, Change.Kind.UPDATED);
                     continue;
                 }
-                Change change = write.changes().get(index);
-                premises.require(type, key, change.kind());
-                var row =
-                        RowChange.ofValues(
-                                type,
-                                key,
-                                null,
-                                change.oldValues().orElse(null),
-                                change.newValues().orElse(null));
-                memory.accept(
-                        change.kind() == Change.Kind.UPDATED
-                                ? BUFFERED_BYTES + row.row().length
-                                : 0);
-                checker.add(row);
+                States states = changes.states(index);
+                premises.require(type, key, states.kind());
+                checkValues(type, key, states, invalid);
+                // After an invalid value, the other rows are only searched for more of them.
+                if (invalid.isEmpty()) {
+                    var row = RowChange.ofValues(type, key, null, states.before(), states.after());
+                    memory.accept(
+                            states.kind() == Change.Kind.UPDATED
+                                    ? BUFFERED_BYTES + row.row().length
+                                    : 0);
+                    checker.add(row);
+                }
             }
-            CheckedChanges changes = checker.finish();
+            WriteRejected.unlessEmpty(invalid);
+            CheckedChanges checked = checker.finish();
             WriteRejected.unlessEmpty(violations);
-            return changes;
+            return checked;
         }
     }
 }
