@@ -29,9 +29,6 @@ public final class TargetBranch {
     /** A transaction with more rows reads whole ranges instead of single keys. */
     public static final int POINT_READS_MAX = 20_000;
 
-    /** From so many rows on, a transaction reads unique entries in pages. */
-    private static final int PAGED_ROWS_MIN = 32;
-
     private final BranchOverlay state;
     private final RowMapper rows;
     private final SourceLocations locations;
@@ -39,9 +36,6 @@ public final class TargetBranch {
     private final boolean canBeOwned;
     private final Map<Integer, TargetType> types = new HashMap<>();
     private @Nullable TargetType last;
-
-    /** The same state without conflicts, if a transaction reads unique entries in pages. */
-    private @Nullable BranchOverlay paged;
 
     private TargetBranch(
             BranchOverlay state,
@@ -82,16 +76,12 @@ public final class TargetBranch {
             SourceLocations locations) {
         RowMapper rows = context.rows(branch);
         if (size <= POINT_READS_MAX) {
-            var target =
-                    new TargetBranch(
-                            BranchOverlay.of(context, branch, tx),
-                            rows,
-                            locations,
-                            Optional.of(tx),
-                            canBeOwned(branch));
-            target.paged =
-                    size < PAGED_ROWS_MIN ? null : BranchOverlay.snapshot(context, branch, tx);
-            return target;
+            return new TargetBranch(
+                    BranchOverlay.of(context, branch, tx),
+                    rows,
+                    locations,
+                    Optional.of(tx),
+                    canBeOwned(branch));
         }
         BranchOverlay state = BranchOverlay.snapshot(context, branch, tx);
         state.space().rows().forEach(tx::addReadConflict);
@@ -113,23 +103,6 @@ public final class TargetBranch {
         }
         return (encoded, from, to) ->
                 state.get(space -> prefix.apply(space).with(encoded, from, to));
-    }
-
-    /**
-     * Finds the entries of unique constraints. They are small, and new values are often neighbours,
-     * so one page answers for many of them. A transaction still depends only on the keys that it
-     * asks for.
-     */
-    Lookup uniqueEntries() {
-        if (paged == null) {
-            return lookup(BranchKeys::uniquePrefix);
-        }
-        var pages = new SortedLookup(paged, BranchKeys::uniquePrefix);
-        Key prefix = state.space().uniquePrefix();
-        return (encoded, from, to) -> {
-            dependOn(prefix.with(encoded, from, to));
-            return pages.get(encoded, from, to);
-        };
     }
 
     /** What a source owns of the branch; see {@link CheckOptions#isDirect}. */

@@ -1,5 +1,6 @@
 package dev.hedgerow.graph.commit;
 
+import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.graph.storage.Ref;
@@ -26,7 +27,7 @@ final class UniqueIndex implements UniqueCheck.Index {
         this.sink = sink;
         state = target.state();
         prefix = state.space().uniquePrefix();
-        stored = target.uniqueEntries();
+        stored = target.lookup(BranchKeys::uniquePrefix);
     }
 
     /**
