@@ -143,12 +143,20 @@ final class TransactionClient {
         return new Step(statement, stream.version().commit(), values);
     }
 
-    /** With one lock table, only a deadlock fails a transaction at read committed. */
+    /**
+     * With one lock table, a transaction at read committed fails only in a deadlock, or if it
+     * overwrites a value that has changed since an earlier step showed it.
+     */
     private void refused(Run run, HedgerowException e) {
         boolean allowed =
                 switch (e.failure()) {
                     case TRANSACTION_CONFLICT ->
-                            run.isSerializable || hasSecondServer || e.has(Reason.DEADLOCK);
+                            run.isSerializable
+                                    || hasSecondServer
+                                    || e.has(Reason.DEADLOCK)
+                                    || (!run.steps.isEmpty()
+                                            && String.valueOf(e.getMessage())
+                                                    .contains("since this transaction read it"));
 
                     case LOCKED -> true;
                     default -> e.failure().kind().ours() && e.failure() != Failure.CORRUPT;
