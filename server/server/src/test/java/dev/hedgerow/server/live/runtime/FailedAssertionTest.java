@@ -134,7 +134,7 @@ class FailedAssertionTest {
     @Test
     void loadEndsAsAnInternalErrorWithoutACommitAndUnlocksItsBranch() {
         String before = commits();
-        failingMethod = "Loader.publish";
+        failingMethod = "Loader.commit";
 
         Answer failed = sync();
 
