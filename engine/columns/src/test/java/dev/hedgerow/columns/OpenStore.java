@@ -93,7 +93,8 @@ public record OpenStore(Store store, Graph graph, GraphVersions versions, Enviro
                         changes.unchanged(),
                         "",
                         "ann",
-                        Optional.empty()));
+                        Optional.empty()),
+                Runnable::run);
     }
 
     public Table run(String branch, PreparedQuery query, Map<String, @Nullable Object> parameters) {

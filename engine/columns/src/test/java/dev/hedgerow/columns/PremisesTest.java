@@ -59,7 +59,8 @@ class PremisesTest {
                                 changes.unchanged(),
                                 "",
                                 "ann",
-                                Optional.empty()));
+                                Optional.empty()),
+                        Runnable::run);
     }
 
     private WriteOutcome commit(WritableVersion.Changes changes) {

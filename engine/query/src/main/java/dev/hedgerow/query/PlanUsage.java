@@ -1,6 +1,7 @@
 package dev.hedgerow.query;
 
 import dev.hedgerow.kernel.InlineThread;
+import dev.hedgerow.query.admission.WriteGroups;
 import java.time.Duration;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -11,6 +12,7 @@ final class PlanUsage {
     private static final long SHORT_NANOS = Duration.ofMillis(2).toNanos();
 
     private volatile boolean wasShort;
+    private volatile boolean wroteMany;
     private volatile @Nullable String shown;
 
     boolean wasShort() {
@@ -21,6 +23,18 @@ final class PlanUsage {
         boolean isShort = nanos < SHORT_NANOS;
         if (wasShort != isShort) {
             wasShort = isShort;
+        }
+    }
+
+    /** Whether its last execution was short, and committed few rows. */
+    boolean wasSmallWrite() {
+        return wasShort && !wroteMany;
+    }
+
+    void committed(long rows) {
+        boolean isMany = rows > WriteGroups.ROWS_MAX;
+        if (wroteMany != isMany) {
+            wroteMany = isMany;
         }
     }
 

@@ -43,6 +43,7 @@ import dev.hedgerow.operations.Origin;
 import dev.hedgerow.operations.Steps;
 import dev.hedgerow.query.admission.SpillFiles;
 import dev.hedgerow.query.admission.WorkScheduler;
+import dev.hedgerow.query.admission.WriteGroups;
 import dev.hedgerow.query.admission.WriteTurns;
 import dev.hedgerow.query.compare.Breakage;
 import dev.hedgerow.query.embedding.EmbedOperation;
@@ -183,6 +184,7 @@ public final class Queries {
                         running,
                         slow,
                         scheduler,
+                        new WriteGroups(environment.clock(), store::isLocal),
                         cypher,
                         environment);
         store.versions()

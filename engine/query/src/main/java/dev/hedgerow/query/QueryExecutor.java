@@ -26,6 +26,7 @@ import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.query.GraphTransaction.Behavior;
 import dev.hedgerow.query.admission.ResultRows;
 import dev.hedgerow.query.admission.WorkScheduler;
+import dev.hedgerow.query.admission.WriteGroups;
 import dev.hedgerow.query.compare.CountedRows;
 import dev.hedgerow.query.transaction.SeenValues;
 import dev.hedgerow.query.transaction.Workspace;
@@ -67,6 +68,7 @@ final class QueryExecutor {
             RunningQueries running,
             SlowQueryLog log,
             WorkScheduler scheduler,
+            WriteGroups groups,
             Cypher cypher,
             Environment environment) {
         this.versions = versions;
@@ -79,7 +81,12 @@ final class QueryExecutor {
         this.scheduler = scheduler;
         this.transactions =
                 new Workspace.Shared(
-                        versions, running.locks(), new WriteRetries(environment), scheduler, clock);
+                        versions,
+                        running.locks(),
+                        new WriteRetries(environment),
+                        groups,
+                        scheduler,
+                        clock);
         this.log = log;
         this.environment = environment;
     }

@@ -116,10 +116,12 @@ final class Update {
         try (Dbms.Savepoint savepoint = call.request().dbms().savepoint()) {
             outcome =
                     workspace.runAndCommit(
-                            () -> attempt(savepoint), this::signature, call.waitLimit());
+                            () -> attempt(savepoint), this::signature, call.waitLimit(), isSmall());
         } catch (HedgerowException e) {
             throw workspace.shown(e);
         }
+        long rows = outcome.commit().map(commit -> commit.counts().total()).orElse(0L);
+        call.log().plan().ifPresent(plan -> plan.usage().committed(rows));
         Result result = outcome.result();
         return outcome.commit()
                 .map(commit ->
@@ -128,6 +130,14 @@ final class Update {
                                 result.summary(),
                                 result.bytes()))
                 .orElse(result);
+    }
+
+    /** By its last execution. A procedure can wait for anything. */
+    private boolean isSmall() {
+        return call.log()
+                .plan()
+                .filter(plan -> plan.usage().wasSmallWrite() && !plan.query().callsProcedures())
+                .isPresent();
     }
 
     private Workspace.Signature signature() {

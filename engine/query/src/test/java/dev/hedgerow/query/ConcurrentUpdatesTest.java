@@ -248,7 +248,8 @@ final class ConcurrentUpdatesTest {
                                 changes.unchanged(),
                                 "",
                                 "ann",
-                                Optional.empty()));
+                                Optional.empty()),
+                        Runnable::run);
 
         assertThat(outcome instanceof WriteOutcome.Conflict).isEqualTo(conflicts);
     }

@@ -3,12 +3,15 @@ package dev.hedgerow.query;
 import static dev.hedgerow.graph.CommitPolicy.TRUSTED;
 import static dev.hedgerow.query.QueryFixture.refused;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.CreateBranch;
 import dev.hedgerow.graph.IdempotencyKey;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.harness.AlsoReplicated;
+import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.query.GraphTransaction.Kind;
@@ -21,6 +24,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.BrokenBarrierException;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -81,6 +85,59 @@ class GraphTransactionTest extends TransactionFixture {
                         .toList();
         for (Future<?> each : all) {
             each.get();
+        }
+    }
+
+    /**
+     * Small writes of many clients form groups, with a contended row and a failing statement among
+     * them.
+     */
+    @Test
+    void eachStatementOfAGroupIsACommitOfItsOwnOrFailsAlone() throws Exception {
+        auto("UNWIND range(0, 8) AS k CREATE (:Item {k: k, n: 0})");
+        auto("CREATE (:User {mail: 'taken'})");
+        Map<CommitTimestamp, String> authors = new ConcurrentHashMap<>();
+
+        concurrently(
+                8,
+                client -> {
+                    String actor = "client" + client;
+                    WriteAccess access =
+                            _ -> new WriteAccess.Author(TRUSTED, actor, "", Optional.empty());
+                    for (int i = 0; i < 30; i++) {
+                        try (var transaction = begin(queries, Kind.AUTO_COMMIT, client % 2 == 0)) {
+                            if (i % 10 == client) {
+                                assertThatThrownBy(() ->
+                                                transaction.run(
+                                                        request("CREATE (:User {mail: 'taken'})"),
+                                                        access))
+                                        .hasMessageContaining("must be unique");
+                                continue;
+                            }
+                            String cypher =
+                                    "MATCH (i:Item {k: %d}) SET i.n = i.n + 1"
+                                            .formatted(i % 5 == 0 ? 8 : client);
+                            var _ = transaction.run(request(cypher), access).run(_ -> {});
+                            assertThat(authors.put(transaction.committed().orElseThrow(), actor))
+                                    .isNull();
+                        }
+                        assertThat(auto("MATCH (i:Item) RETURN sum(i.n) > %d".formatted(i - 3)))
+                                .isEqualTo("[[true]]");
+                    }
+                });
+
+        assertThat(auto("MATCH (i:Item) RETURN sum(i.n)")).isEqualTo("[[216]]");
+        assertThat(auto("MATCH (u:User) RETURN count(u)")).isEqualTo("[[1]]");
+        List<Commit> log = graph.log("main", Optional.empty(), 216);
+        assertThat(log)
+                .allSatisfy(commit -> {
+                    assertThat(commit.actor()).isEqualTo(authors.get(commit.id()));
+                    assertThat(commit.counts().total()).isEqualTo(1);
+                });
+        for (int newer = 0; newer < log.size(); newer += 23) {
+            var at = new ViewAddress.AtCommit(log.get(newer).id());
+            assertThat(queries.run(graph, at, request("MATCH (i:Item) RETURN sum(i.n)")).rows())
+                    .containsExactly(List.of(216L - newer));
         }
     }
 

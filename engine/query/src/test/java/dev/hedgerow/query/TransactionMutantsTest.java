@@ -75,7 +75,7 @@ final class TransactionMutantsTest {
                 new Mutant(
                         "query.Update",
                         ": runAndCommit();",
-                        ": executor.admitted(call, held -> { var last = workspace.runAndCommit(() -> execute(held), this::signature, call.waitLimit()); return last.result(); });");
+                        ": executor.admitted(call, held -> { var last = workspace.runAndCommit(() -> execute(held), this::signature, call.waitLimit(), false); return last.result(); });");
 
         assertThat(
                         mutant.run(

@@ -45,6 +45,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -275,13 +276,14 @@ public final class Graph {
     /**
      * Commits the changes of a statement, of any size, with the checks of {@link #load}.
      *
+     * @param submitter see {@code TransactionOptions.withSubmitter}
      * @return a conflict if a later commit has changed the schema, or what the statement read or
      *     wrote
      * @throws dev.hedgerow.kernel.HedgerowException like {@link #load}
      */
-    public WriteOutcome commit(CommitPolicy policy, Statement.Write write) {
-        return written(
-                write.branch(), new StatementWriter(graphContext.with(policy), write).commit());
+    public WriteOutcome commit(CommitPolicy policy, Statement.Write write, Executor submitter) {
+        var statement = new StatementWriter(graphContext.with(policy), write, submitter);
+        return written(write.branch(), statement.commit());
     }
 
     /** The number of rows from which a writer does some of its work once for all of them. */

@@ -172,7 +172,8 @@ class GraphRaceTest {
                                             people,
                                             "",
                                             "ann",
-                                            Optional.empty()));
+                                            Optional.empty()),
+                                    Runnable::run);
 
             test.store.beforeNextCommit(() -> test.commit(test.person("p8")));
             assertThat(update.get()).isInstanceOf(WriteOutcome.Conflict.class);

@@ -241,7 +241,10 @@ class WritersAgreeTest {
                                                 List.of(RowSource.of("rows", rows)),
                                                 "ann"));
                         case STATEMENT ->
-                                graph.commit(TRUSTED, statement(keys, before, after, head));
+                                graph.commit(
+                                        TRUSTED,
+                                        statement(keys, before, after, head),
+                                        Runnable::run);
                         case MERGE -> merge(rows);
                     };
             return new Effect(

@@ -3,6 +3,8 @@ package dev.hedgerow.store;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.Backups.Backup;
+import dev.hedgerow.store.Store.AsyncOutcome;
+import dev.hedgerow.store.Store.Outcome;
 import dev.hedgerow.store.Store.Range;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -10,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.zip.Checksum;
 import org.jspecify.annotations.Nullable;
 
 /** Forwards all calls to another store. Subclasses observe or change some of them. */
@@ -145,6 +148,11 @@ public abstract class ForwardingStore implements Store {
     @Override
     public void catchUp() {
         store.catchUp();
+    }
+
+    @Override
+    public boolean isLocal() {
+        return store.isLocal();
     }
 
     @Override

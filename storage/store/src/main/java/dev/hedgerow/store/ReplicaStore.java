@@ -9,6 +9,9 @@ import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.Backups.Backup;
+import dev.hedgerow.store.Reader.Direction;
+import dev.hedgerow.store.Store.AsyncOutcome;
+import dev.hedgerow.store.Store.Outcome;
 import dev.hedgerow.store.Store.Range;
 import dev.hedgerow.store.backup.StoreFolder;
 import dev.hedgerow.store.cluster.ClusterCoordinator;
@@ -27,6 +30,7 @@ import dev.hedgerow.store.load.ActiveBulkLoad;
 import dev.hedgerow.store.load.BulkLoadCleaner;
 import dev.hedgerow.store.load.LoadRecord;
 import dev.hedgerow.store.load.RowSorter;
+import dev.hedgerow.store.log.EntryLog.Entry;
 import dev.hedgerow.store.log.LocalLog;
 import dev.hedgerow.store.purge.Members;
 import dev.hedgerow.store.purge.StoredVersions;
@@ -49,6 +53,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.zip.CRC32C;
+import java.util.zip.Checksum;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.Slice;
 
@@ -393,6 +398,11 @@ final class ReplicaStore implements Store {
             }
         }
         return rows;
+    }
+
+    @Override
+    public boolean isLocal() {
+        return !(coordinator instanceof ClusterCoordinator);
     }
 
     @Override

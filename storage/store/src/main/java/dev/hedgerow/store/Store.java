@@ -212,6 +212,11 @@ public interface Store extends AutoCloseable {
      */
     void catchUp();
 
+    /** Whether every transaction begins and reads without a message to another server. */
+    default boolean isLocal() {
+        return false;
+    }
+
     /** The state of this server as the leader of a cluster, for metrics. */
     default Leadership leadership() {
         return Leadership.NONE;

@@ -3,6 +3,7 @@ package dev.hedgerow.store;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 
 /**
  * The options of a transaction.
@@ -10,12 +11,18 @@ import java.util.Optional;
  * @param timeout for all attempts together, at most {@link #TIMEOUT_MAX}
  * @param attempts the maximum number of runs of the function, at least 1
  * @param areReadsChecked see {@link #withCheckedReads}
+ * @param submitter see {@link #withSubmitter}
  */
 public record TransactionOptions(
-        Duration timeout, int attempts, Optional<Token> token, boolean areReadsChecked) {
+        Duration timeout,
+        int attempts,
+        Optional<Token> token,
+        boolean areReadsChecked,
+        Executor submitter) {
     public static final Duration TIMEOUT_MAX = Duration.ofSeconds(30);
     public static final TransactionOptions DEFAULT =
-            new TransactionOptions(Duration.ofSeconds(5), 50, Optional.empty(), false);
+            new TransactionOptions(
+                    Duration.ofSeconds(5), 50, Optional.empty(), false, Runnable::run);
 
     public TransactionOptions {
         if (timeout.compareTo(TIMEOUT_MAX) > 0 || attempts < 1) {
@@ -26,15 +33,16 @@ public record TransactionOptions(
     }
 
     public TransactionOptions withToken(Token token) {
-        return new TransactionOptions(timeout, attempts, Optional.of(token), areReadsChecked);
+        return new TransactionOptions(
+                timeout, attempts, Optional.of(token), areReadsChecked, submitter);
     }
 
     public TransactionOptions withTimeout(Duration timeout) {
-        return new TransactionOptions(timeout, attempts, token, areReadsChecked);
+        return new TransactionOptions(timeout, attempts, token, areReadsChecked, submitter);
     }
 
     public TransactionOptions withAttempts(int attempts) {
-        return new TransactionOptions(timeout, attempts, token, areReadsChecked);
+        return new TransactionOptions(timeout, attempts, token, areReadsChecked, submitter);
     }
 
     /**
@@ -47,7 +55,18 @@ public record TransactionOptions(
      * committed.
      */
     public TransactionOptions withCheckedReads() {
-        return new TransactionOptions(timeout, attempts, token, true);
+        return new TransactionOptions(timeout, attempts, token, true, submitter);
+    }
+
+    /**
+     * Lets the caller submit several transactions together, so that they share a log entry and its
+     * sync.
+     *
+     * @param other gets the submission of each attempt, which does not throw, and must soon run it
+     *     on any thread
+     */
+    public TransactionOptions withSubmitter(Executor other) {
+        return new TransactionOptions(timeout, attempts, token, areReadsChecked, other);
     }
 
     /**

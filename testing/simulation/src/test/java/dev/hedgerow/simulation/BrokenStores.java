@@ -39,7 +39,8 @@ final class BrokenStores {
                                         options.timeout(),
                                         options.attempts(),
                                         Optional.empty(),
-                                        options.areReadsChecked()),
+                                        options.areReadsChecked(),
+                                        options.submitter()),
                                 function));
     }
 

@@ -142,7 +142,8 @@ final class StoredGraph implements ScenarioGraph {
                                         changes.unchanged(),
                                         "",
                                         "test",
-                                        Optional.empty()))
+                                        Optional.empty()),
+                                Runnable::run)
                         .orThrow();
     }
 

@@ -25,6 +25,7 @@ import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.query.Queries.WriteAttempt;
 import dev.hedgerow.query.WriteAccess;
 import dev.hedgerow.query.admission.WorkScheduler;
+import dev.hedgerow.query.admission.WriteGroups;
 import dev.hedgerow.query.admission.WriteTurns;
 import dev.hedgerow.query.admission.WriteTurns.WaitLimit;
 import java.time.Duration;
@@ -103,6 +104,9 @@ public final class Workspace implements AutoCloseable {
 
     private boolean wasRejected;
 
+    /** The place of an auto-commit statement in a group, which only its first attempt uses. */
+    private WriteGroups.Seat seat;
+
     /** Only the first execution of an auto-commit statement may become a batch. */
     private boolean mayBatch;
 
@@ -114,6 +118,7 @@ public final class Workspace implements AutoCloseable {
             GraphVersions versions,
             LockTable locks,
             WriteRetries retries,
+            WriteGroups groups,
             WorkScheduler scheduler,
             Clock clock) {}
 
@@ -145,6 +150,7 @@ public final class Workspace implements AutoCloseable {
         this.claims = graph.uniqueClaims();
         this.memory = shared.scheduler().lease(job);
         this.holder = job.holder();
+        this.seat = shared.groups().alone(this.branch);
         this.locks = shared.locks().open(this.branch, job);
     }
 
@@ -346,11 +352,14 @@ public final class Workspace implements AutoCloseable {
                 return Optional.of(draft);
             }
             List<LockTable.Request> requests = reserveAndListLocks(executed);
-            if (mayWait) {
+            if (!locks.tryLock(requests)) {
+                // The holder can be a member of the group, whose commit waits for this turn to end.
+                seat.close();
+                if (!mayWait) {
+                    deferredLocks = requests;
+                    return Optional.empty();
+                }
                 locks.lock(requests, limit);
-            } else if (!locks.tryLock(requests)) {
-                deferredLocks = requests;
-                return Optional.empty();
             }
             // The lock of a type is too coarse to say that a batch is outdated; its commit does.
             if (batch.isPresent() || !locks.isOutdated(current().commit(), !isSnapshotFixed())) {
@@ -409,12 +418,28 @@ public final class Workspace implements AutoCloseable {
      * commit.
      *
      * @param signature of the last execution
+     * @param isSmall whether it can join a {@linkplain WriteGroups group}
      * @throws HedgerowException ROWS_INVALID with every violation of the schema; those of {@link
      *     #run} and {@link WriteRetries#run}
      */
     public <T> Outcome<T> runAndCommit(
-            Supplier<Draft<T>> execution, Supplier<Signature> signature, WaitLimit limit) {
+            Supplier<Draft<T>> execution,
+            Supplier<Signature> signature,
+            WaitLimit limit,
+            boolean isSmall) {
         mayBatch = true;
+        if (isSmall) {
+            seat = shared.groups().join(branch, limit);
+        }
+        try {
+            return runWithRetries(execution, signature, limit);
+        } finally {
+            seat.close();
+        }
+    }
+
+    private <T> Outcome<T> runWithRetries(
+            Supplier<Draft<T>> execution, Supplier<Signature> signature, WaitLimit limit) {
         return shared.retries()
                 .run(
                         branch,
@@ -557,7 +582,7 @@ public final class Workspace implements AutoCloseable {
                                         : all.computed());
         WriteOutcome outcome;
         try {
-            outcome = graph.commit(policy, write);
+            outcome = commitInGroup(policy, write);
         } catch (HedgerowException e) {
             if (e.failure() == Failure.TRANSACTION_CONFLICT) {
                 return Optional.empty();
@@ -576,12 +601,23 @@ public final class Workspace implements AutoCloseable {
             claims.requireStillFree(branch.name());
         }
         Committed committed = outcome.orThrow();
-        shared.versions().adopt(graph, branch.name(), current(), committed);
+        if (!seat.isShared()) {
+            shared.versions().adopt(graph, branch.name(), current(), committed);
+        }
         locks.unlock(
                 committed.counts().total() == 0
                         ? Optional.empty()
                         : Optional.of(committed.commit()));
         return Optional.of(committed);
+    }
+
+    private WriteOutcome commitInGroup(CommitPolicy policy, Statement.Write write) {
+        try (WriteGroups.Seat own = seat) {
+            if (write.changes().size() > WriteGroups.ROWS_MAX) {
+                own.close();
+            }
+            return graph.commit(policy, write, own::submit);
+        }
     }
 
     /**
@@ -612,7 +648,7 @@ public final class Workspace implements AutoCloseable {
         Deadline deadline = shared.clock().deadline(LOOKUP_MAX);
         while (!deadline.passed(shared.clock())) {
             try {
-                WriteOutcome outcome = graph.commit(policy, write);
+                WriteOutcome outcome = graph.commit(policy, write, Runnable::run);
                 return outcome instanceof Committed
                         ? outcome
                         : graph.replay(

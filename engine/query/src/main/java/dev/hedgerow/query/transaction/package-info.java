@@ -50,8 +50,9 @@
  *   <li>An execution sees exactly one commit, plus the changes of its own transaction.
  *   <li>A statement whose rows the client has seen never runs again.
  *   <li>Locks are held until the commit is visible, so whoever gets one next can read that commit.
- *   <li>Nobody waits for a lock while it holds a query slot or a write turn, which the holder of
- *       the lock can need.
+ *   <li>Nobody waits for a lock while it holds a query slot, a write turn or the turn of a
+ *       {@linkplain dev.hedgerow.query.admission.WriteGroups group}, which the holder of the lock
+ *       can need.
  * </ol>
  *
  * <h2>Races and failures</h2>

@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -48,8 +49,17 @@ public final class Committer {
     private static final int PAUSES_MAX = 3;
 
     private final GraphContext graphContext;
+    private final Executor submitter;
 
     public Committer(GraphContext graphContext) {
+        this(graphContext, Runnable::run);
+    }
+
+    /**
+     * @param submitter see {@link TransactionOptions#withSubmitter}
+     */
+    public Committer(GraphContext graphContext, Executor submitter) {
+        this.submitter = submitter;
         this.graphContext = graphContext;
     }
 
@@ -184,7 +194,11 @@ public final class Committer {
                     endPause(tx, branch, pause);
                     return attempt(tx, branch, request, attempt);
                 };
-        var options = graphContext.options(request.idempotencyKey()).withTimeout(request.timeout());
+        var options =
+                graphContext
+                        .options(request.idempotencyKey())
+                        .withTimeout(request.timeout())
+                        .withSubmitter(submitter);
         try {
             return switch (graphContext.store().transact(options, function)) {
                 case Outcome.Committed<Result>(Result done, CommitTimestamp commitTimestamp) ->

@@ -49,6 +49,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.function.LongConsumer;
 import java.util.function.ObjIntConsumer;
 import java.util.stream.IntStream;
@@ -76,13 +77,13 @@ public final class StatementWriter {
     private final Committer committer;
     private final CommitRequest request;
 
-    public StatementWriter(GraphContext context, Statement.Write write) {
+    public StatementWriter(GraphContext context, Statement.Write write, Executor submitter) {
         this.context = context;
         this.write = write;
         changes = ChangeColumns.of(write.changes());
         rows = context.rows(write.schemaVersion());
         reads = new ReadCheck(write.statement().reads(), rows);
-        committer = new Committer(context);
+        committer = new Committer(context, submitter);
         request =
                 new CommitRequest(
                         write.branch(),
@@ -272,15 +273,16 @@ public final class StatementWriter {
                 byte[] key = next.key();
                 TargetType type = target.typeOf(key);
                 int index = ByteBuffer.wrap(next.value()).getInt();
-                if (index == UNCHANGED) {
-                    premises.require(type, key, Change.Kind.UPDATED);
+                States states = index == UNCHANGED ? null : changes.states(index);
+                if (states != null) {
+                    checkValues(type, key, states, invalid);
+                }
+                // After an invalid value, the other rows are only searched for more of them.
+                if (!invalid.isEmpty()) {
                     continue;
                 }
-                States states = changes.states(index);
-                premises.require(type, key, states.kind());
-                checkValues(type, key, states, invalid);
-                // After an invalid value, the other rows are only searched for more of them.
-                if (invalid.isEmpty()) {
+                premises.require(type, key, states == null ? Change.Kind.UPDATED : states.kind());
+                if (states != null) {
                     var row = RowChange.ofValues(type, key, null, states.before(), states.after());
                     memory.accept(
                             states.kind() == Change.Kind.UPDATED

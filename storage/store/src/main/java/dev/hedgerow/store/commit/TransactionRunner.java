@@ -19,6 +19,8 @@ import dev.hedgerow.store.version.VersionedReader;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -198,7 +200,8 @@ public final class TransactionRunner {
             }
             return !transaction.writesNothing()
                             && !queues.hasQueue(transaction::updates)
-                            && commit(transaction, value) instanceof Attempt.Done<T>(var outcome)
+                            && commit(options, transaction, value)
+                                    instanceof Attempt.Done<T>(var outcome)
                     ? Optional.of(outcome)
                     : Optional.empty();
         } finally {
@@ -234,7 +237,7 @@ public final class TransactionRunner {
             if (queued.isPresent()) {
                 return new Attempt.Again<>(queued.get());
             }
-            Attempt<T> result = commit(transaction, value);
+            Attempt<T> result = commit(options, transaction, value);
             if (result instanceof Attempt.Again<T>(var key)
                     && key != null
                     && transaction.updates(key)) {
@@ -247,26 +250,48 @@ public final class TransactionRunner {
     }
 
     private <T extends @Nullable Object> Attempt<T> commit(
-            TransactionAttempt transaction, T value) {
+            TransactionOptions options, TransactionAttempt transaction, T value) {
         if (transaction.writesNothing()) {
             return new Attempt.Done<>(new Outcome.Committed<>(value, transaction.stamp()));
         }
-        return environment.tracer().stage("commit", () -> propose(transaction, value));
+        return environment
+                .tracer()
+                .stage("commit", () -> propose(options.submitter(), transaction, value));
     }
 
     private <T extends @Nullable Object> Attempt<T> propose(
-            TransactionAttempt transaction, T value) {
+            Executor submitter, TransactionAttempt transaction, T value) {
         var verdict = new CompletableFuture<Proposal.Verdict>();
         ResourceAccount.current().pause();
-        coordinator.submit(transaction.proposal(verdict::complete), transaction.deadline());
+        Proposal proposal = transaction.proposal(verdict::complete);
+        submitter.execute(() -> {
+            try {
+                coordinator.submit(proposal, transaction.deadline());
+            } catch (RuntimeException | Error e) {
+                verdict.completeExceptionally(e);
+            }
+        });
         // not interruptible: the outcome of a write that may have succeeded must be awaited
-        return switch (verdict.join()) {
+        return switch (await(verdict)) {
             case Proposal.Verdict.Accepted(CommitTimestamp commitTimestamp) ->
                     new Attempt.Done<>(new Outcome.Committed<>(value, commitTimestamp));
             case Proposal.Verdict.Conflicted(var key) -> new Attempt.Again<>(key);
             case Proposal.Verdict.RangeMoved _ -> new Attempt.Again<>(null);
             case Proposal.Verdict.Failed(var failure) -> throw failed(failure);
         };
+    }
+
+    /** Throws what the submission has thrown, perhaps on another thread. */
+    private static Proposal.Verdict await(CompletableFuture<Proposal.Verdict> verdict) {
+        try {
+            return verdict.join();
+        } catch (CompletionException e) {
+            switch (e.getCause()) {
+                case RuntimeException cause -> throw cause;
+                case Error cause -> throw cause;
+                case null, default -> throw e;
+            }
+        }
     }
 
     /**
