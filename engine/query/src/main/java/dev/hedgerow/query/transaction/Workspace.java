@@ -612,11 +612,13 @@ public final class Workspace implements AutoCloseable {
     }
 
     private WriteOutcome commitInGroup(CommitPolicy policy, Statement.Write write) {
-        try (WriteGroups.Seat own = seat) {
-            if (write.changes().size() > WriteGroups.ROWS_MAX) {
-                own.close();
-            }
-            return graph.commit(policy, write, own::submit);
+        if (write.changes().size() > WriteGroups.ROWS_MAX) {
+            seat.close();
+        }
+        try {
+            return graph.commit(policy, write, seat::submit);
+        } finally {
+            seat.close();
         }
     }
 
