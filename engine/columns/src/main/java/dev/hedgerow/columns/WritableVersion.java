@@ -10,7 +10,7 @@ import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Ids;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -64,19 +64,19 @@ public final class WritableVersion {
 
     /** Ends the statement. */
     public Changes finish() {
-        return finish(Integer.MAX_VALUE, _ -> {});
+        return finish(Integer.MAX_VALUE, _ -> false);
     }
 
     /**
      * Ends the statement.
      *
-     * @param beforeRows runs before an object is allocated for each row. It gets the name of a type
-     *     if the statement has only updated rows of that type, and at least {@code rowsMin}.
+     * @param isBatch whether only the commit will read the changes, which then get no object for
+     *     each row. It gets the name of a type if the statement has only updated rows of that type,
+     *     and at least {@code rowsMin}.
      */
-    public Changes finish(int rowsMin, Consumer<Optional<String>> beforeRows) {
+    public Changes finish(int rowsMin, Predicate<Optional<String>> isBatch) {
         var version = base.with(data.finish());
-        beforeRows.accept(data.updatedType(rowsMin));
-        WrittenRows written = data.changes();
+        WrittenRows written = data.changes(isBatch.test(data.updatedType(rowsMin)));
         return new Changes(version, written.changes(), this::reads, written.unchanged());
     }
 

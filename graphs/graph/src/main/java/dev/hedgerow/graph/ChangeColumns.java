@@ -34,6 +34,9 @@ public interface ChangeColumns {
 
     States states(int index);
 
+    /** Whether no row is inserted or deleted. */
+    boolean onlyUpdates();
+
     /** The list itself if it can be read so, or else a view of it. */
     static ChangeColumns of(List<Change> changes) {
         if (changes instanceof ChangeColumns columns) {
@@ -48,6 +51,11 @@ public interface ChangeColumns {
             @Override
             public States states(int index) {
                 return States.of(changes.get(index));
+            }
+
+            @Override
+            public boolean onlyUpdates() {
+                return changes.stream().allMatch(change -> change.kind() == Change.Kind.UPDATED);
             }
         };
     }

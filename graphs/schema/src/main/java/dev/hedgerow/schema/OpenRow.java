@@ -446,6 +446,13 @@ public record OpenRow(
         return violations;
     }
 
+    /** Whether another row has the same labels, identity and names of properties. */
+    public boolean hasNamesOf(OpenRow other, List<String> otherNames) {
+        return labels.equals(other.labels)
+                && identity.equals(other.identity)
+                && properties.names().equals(otherNames);
+    }
+
     private boolean hasWellFormedIdentity() {
         for (String part : identity) {
             if (!part.startsWith(":") && !part.startsWith(".") && !part.startsWith(INCARNATION)) {

@@ -22,9 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -221,30 +219,13 @@ public final class RowCheck {
                         || keyBytes(keyOf(after)) <= KeyCodec.BYTES_MAX);
     }
 
-    /**
-     * Like {@link #accepts}, apart from the size, for rows in which only these properties change.
-     */
-    public Predicate<Map<Integer, Object>> acceptsValuesOf(Set<String> properties) {
-        PropertyValidator[] checked =
-                columns.values().stream()
-                        .filter(each ->
-                                properties.contains(each.property().name())
-                                        && (each.hasRules() || !each.property().nullable()))
-                        .toArray(PropertyValidator[]::new);
-        return row -> {
-            for (PropertyValidator validator : checked) {
-                if (!accepts(validator, null, row)) {
-                    return false;
-                }
-            }
-            return true;
-        };
-    }
-
     private static boolean accepts(
             PropertyValidator validator,
             @Nullable Map<Integer, Object> before,
             Map<Integer, Object> after) {
+        if (validator.property().nullable() && !validator.hasRules()) {
+            return true;
+        }
         Integer number = validator.property().number();
         return after.containsKey(number)
                 ? !validator.hasRules()

@@ -53,8 +53,8 @@ public final class WritableOpenGraph implements WritableTables {
     }
 
     @Override
-    public WrittenRows changes() {
-        return writer.written().changes(base, data.tables());
+    public WrittenRows changes(boolean isOnDemand) {
+        return writer.written().changes(base, data.tables(), isOnDemand);
     }
 
     @Override

@@ -9,7 +9,6 @@ import dev.hedgerow.schema.OpenValues;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.IntFunction;
@@ -69,8 +68,8 @@ final class WrittenEntities {
     }
 
     /** One change for each key that differs. Those of a large statement are computed on demand. */
-    WrittenRows changes(OpenTables before, OpenTables after) {
-        var changes = new WrittenRows(after.schema(), isCompact);
+    WrittenRows changes(OpenTables before, OpenTables after, boolean isOnDemand) {
+        var changes = new WrittenRows(after.schema(), isCompact || isOnDemand);
         for (boolean isNode : List.of(true, false)) {
             if (!of(isNode).isEmpty()) {
                 changes.add(of(isNode).sortedRows(), new Difference(before, after, isNode));
@@ -152,7 +151,7 @@ final class WrittenEntities {
             int oldRow = old.exists(row) ? row : old.find(now.id(row), hasKey);
             Map<Integer, Object> was = values(old, oldRow, properties::before);
             Map<Integer, Object> is = values(now, row, properties::after);
-            return Objects.equals(was, is) ? null : new States(was, is);
+            return new States(was, is);
         }
 
         /** A statement never changes the identity of a row. */

@@ -16,8 +16,12 @@ public interface WritableTables extends GraphData {
      */
     Tables finish();
 
-    /** After {@link #finish}, the changes that make the base version equal to this one. */
-    WrittenRows changes();
+    /**
+     * After {@link #finish}, the changes that make the base version equal to this one.
+     *
+     * @param isOnDemand whether to keep no object for each change, as a large statement never does
+     */
+    WrittenRows changes(boolean isOnDemand);
 
     /**
      * After {@link #finish}, the name of the type, if at least so many existing rows of one type

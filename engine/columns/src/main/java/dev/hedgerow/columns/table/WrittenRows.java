@@ -24,12 +24,13 @@ public final class WrittenRows {
     private final List<Change> computed = new ArrayList<>();
     private final Selection changed = new Selection();
     private final Selection unchanged = new Selection();
+    private boolean onlyUpdates = true;
 
     /** Two versions of the rows of one table. */
     public interface Difference {
         EntityKey key(int row);
 
-        /** Null for a row that has not changed. */
+        /** Null if the row has no entity in either version, or another row has its entity. */
         @Nullable States states(int row);
 
         /** Whether another transaction can name the entity of a row. */
@@ -53,12 +54,13 @@ public final class WrittenRows {
         IntStream.Builder same = IntStream.builder();
         for (int row : rows) {
             States states = table.states(row);
-            if (states == null) {
+            if (states == null || Objects.equals(states.before(), states.after())) {
                 if (table.isNamed(row)) {
                     same.add(row);
                 }
             } else if (isOnDemand) {
                 differing.add(row);
+                onlyUpdates &= states.kind() == Change.Kind.UPDATED;
             } else {
                 computed.add(states.toChange(schema, table.key(row)));
             }
@@ -106,6 +108,11 @@ public final class WrittenRows {
         @Override
         public States states(int index) {
             return changed.part(index).states(index);
+        }
+
+        @Override
+        public boolean onlyUpdates() {
+            return onlyUpdates;
         }
     }
 

@@ -13,7 +13,6 @@ import dev.hedgerow.graph.EntityKey;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -114,7 +113,7 @@ final class ChangedRows {
                                     : -1;
             Map<Integer, Object> was = oldRow < 0 ? null : new TableRow(old, oldRow);
             Map<Integer, Object> is = exists ? new TableRow(now, row) : null;
-            return Objects.equals(was, is) ? null : new States(was, is);
+            return new States(was, is);
         }
 
         private int find(GraphTables tables, EntityKey key) {

@@ -66,8 +66,8 @@ public final class WritableGraph implements WritableTables {
     }
 
     @Override
-    public WrittenRows changes() {
-        return changed.changes(base, tables, isCompact);
+    public WrittenRows changes(boolean isOnDemand) {
+        return changed.changes(base, tables, isCompact || isOnDemand);
     }
 
     @Override

@@ -314,6 +314,7 @@ public final class Workspace implements AutoCloseable {
                     if (batch.isEmpty()) {
                         reserveForDraft(written.deferred());
                     }
+                    return batch.isPresent();
                 });
     }
 

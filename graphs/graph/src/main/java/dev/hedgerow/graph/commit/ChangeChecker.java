@@ -13,11 +13,14 @@ import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.schema.Constraint;
 import dev.hedgerow.schema.EntityType;
+import dev.hedgerow.schema.LabelRule;
 import dev.hedgerow.schema.NodeType;
+import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.Tuple;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -51,6 +54,8 @@ public final class ChangeChecker implements AutoCloseable {
     private final RetiredIds retired;
     private final Map<TargetType, TypeState> types = new LinkedHashMap<>();
     private @Nullable TypeState current;
+    private @Nullable OpenRow lastValid;
+    private List<String> lastNames = List.of();
     private long steps;
 
     /** What applies to all rows of a type, and their counts. */
@@ -170,7 +175,9 @@ public final class ChangeChecker implements AutoCloseable {
     private void checkValues(RowChange change) {
         TypeRowCodec type = change.type().rows();
         // Few rows are invalid, and only these need the text of their location.
-        if (type.isOpen() && !type.violations(change.after(), "").isEmpty()) {
+        if (type.isOpen()
+                && change.exists()
+                && !isValid(type, Objects.requireNonNull(change.after()))) {
             type.violations(change.after(), change.place()).forEach(violations::add);
         }
         if (!type.uniques().isEmpty()) {
@@ -191,6 +198,25 @@ public final class ChangeChecker implements AutoCloseable {
                         entry -> sink.put(space.index(ref.type(), entry), BranchOverlay.PRESENT));
             }
         }
+    }
+
+    /** Most rows of a commit have the names of the row before, which were checked then. */
+    private boolean isValid(TypeRowCodec type, Map<Integer, Object> values) {
+        OpenRow row = OpenRow.of(values);
+        if (lastValid != null && row.hasNamesOf(lastValid, lastNames)) {
+            for (LabelRule rule : type.constraints()) {
+                if (rule.violation(row, "").isPresent()) {
+                    return false;
+                }
+            }
+            return true;
+        }
+        if (!row.violations(type.constraints(), "").isEmpty()) {
+            return false;
+        }
+        lastValid = row;
+        lastNames = row.properties().names();
+        return true;
     }
 
     /** Makes the deferred checks. */

@@ -37,6 +37,8 @@ final class LabelConflicts {
     private final Set<String> labels = new LinkedHashSet<>();
     private final Set<List<String>> values = ValueMap.newSet();
 
+    private List<String> lastLabels = List.of();
+
     /** Collects what a writer names for the rows of one type. */
     LabelConflicts(TypeRowCodec rows) {
         this.rows = rows;
@@ -67,8 +69,8 @@ final class LabelConflicts {
     void add(RowChange change) {
         OpenRow before = row(change.before());
         OpenRow after = row(change.after());
-        labels.addAll(before.labels());
-        labels.addAll(after.labels());
+        addLabels(before.labels());
+        addLabels(after.labels());
         for (String label : after.labels()) {
             OpenRow old = before.labels().contains(label) ? before : ABSENT;
             for (String name : rows.indexed(label)) {
@@ -83,6 +85,14 @@ final class LabelConflicts {
                                     : List.of(label, name));
                 }
             }
+        }
+    }
+
+    /** Most rows of a commit have the labels of the row before. */
+    private void addLabels(List<String> ofRow) {
+        if (!ofRow.isEmpty() && !ofRow.equals(lastLabels)) {
+            labels.addAll(ofRow);
+            lastLabels = ofRow;
         }
     }
 

@@ -133,7 +133,7 @@ public final class RowChange {
         return newRow != null || after != null;
     }
 
-    Change.Kind kind() {
+    public Change.Kind kind() {
         return !exists()
                 ? Change.Kind.DELETED
                 : isStored() ? Change.Kind.UPDATED : Change.Kind.INSERTED;

@@ -40,8 +40,10 @@ import dev.hedgerow.schema.RowCheck;
 import dev.hedgerow.store.ExternalSorter;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.TransactionOptions;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -52,7 +54,6 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.LongConsumer;
 import java.util.function.ObjIntConsumer;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -114,61 +115,102 @@ public final class StatementWriter {
     }
 
     private WriteOutcome inTransaction() {
-        long bytesMax = context.loads().transactionBytes();
-        if (TransactionSink.bytes(write.changes().size(), 0, 0) > bytesMax) {
+        if (TransactionSink.bytes(write.changes().size(), 0, 0)
+                > context.loads().transactionBytes()) {
             throw new TransactionSink.TooLarge();
         }
+        return committer.commit(request, this::attempt);
+    }
+
+    private CheckedChanges attempt(Transaction tx, BranchRecord branch) {
+        Committer.requireSchema(branch, write.schemaVersion());
+        BranchOverlay now = BranchOverlay.snapshot(context, branch, tx);
+        reads.depend(tx, now.space());
+        Optional<Set<Key>> changed = changedSince(branch, now, tx);
         int size = write.changes().size() + write.unchanged().size();
-        return committer.commit(
-                request,
-                (tx, branch) -> {
-                    Committer.requireSchema(branch, write.schemaVersion());
-                    try (ExternalSorter sorter = newSorter();
-                            var memory = new MemoryReservation()) {
-                        Set<Integer> types = sort(sorter);
-                        BranchOverlay now = BranchOverlay.snapshot(context, branch, tx);
-                        reads.depend(tx, now.space());
-                        Optional<Set<Key>> changed = changedSince(branch, now, tx);
-                        // A large update reads little but its own rows, so writers of other types
-                        // need not conflict with it.
-                        boolean isByType =
-                                size > TargetBranch.POINT_READS_MAX
-                                        && changed.isPresent()
-                                        && branch.pendingVersion() == 0
-                                        && onlyUpdates();
-                        var target =
-                                TargetBranch.in(
-                                        tx,
-                                        context,
-                                        branch,
-                                        isByType ? TargetBranch.POINT_READS_MAX : size,
-                                        new SourceLocations());
-                        if (isByType) {
-                            types.forEach(type ->
-                                    tx.addReadConflict(
-                                            now.space()
-                                                    .rows(rows.schema().find(type).orElseThrow())));
-                        }
-                        var premises =
-                                new Premises(
-                                        target,
-                                        now,
-                                        reads,
-                                        changed,
-                                        isByType ? _ -> {} : target::dependOn);
-                        return check(
-                                sorter,
-                                target,
-                                premises,
-                                new TransactionSink(target.state(), bytesMax),
-                                memory);
-                    }
-                });
+        // A large update reads little but its own rows, so writers of other types need not conflict
+        // with it.
+        boolean isByType =
+                size > TargetBranch.POINT_READS_MAX
+                        && changed.isPresent()
+                        && branch.pendingVersion() == 0
+                        && changes.onlyUpdates();
+        var target =
+                TargetBranch.in(
+                        tx,
+                        context,
+                        branch,
+                        isByType ? TargetBranch.POINT_READS_MAX : size,
+                        new SourceLocations());
+        try (ExternalSorter sorter = newSorter();
+                var memory = new MemoryReservation()) {
+            var encoded = new EncodedRows(target, memory);
+            Set<Integer> types = sort(sorter, encoded::add);
+            WriteRejected.unlessEmpty(encoded.invalid);
+            if (isByType) {
+                types.forEach(type ->
+                        tx.addReadConflict(
+                                now.space().rows(rows.schema().find(type).orElseThrow())));
+            }
+            var premises =
+                    new Premises(
+                            target, now, reads, changed, isByType ? _ -> {} : target::dependOn);
+            var sink = new TransactionSink(target.state(), context.loads().transactionBytes());
+            return check(sorter, premises, sink, (_, index, _) -> encoded.list.get(index));
+        }
+    }
+
+    /**
+     * The rows for a transaction. They are encoded in the order of their columns, which is much
+     * faster to read than that of random ids.
+     */
+    private final class EncodedRows {
+        private final TargetBranch target;
+        private final LongConsumer memory;
+        private final List<@Nullable RowChange> list = new ArrayList<>();
+        private final Violations invalid = new LoadViolations(VIOLATIONS_MAX);
+        private long bytes;
+
+        EncodedRows(TargetBranch target, LongConsumer memory) {
+            this.target = target;
+            this.memory = memory;
+        }
+
+        void add(byte[] key, int index) {
+            RowChange row = row(target, key, index, invalid);
+            list.add(row);
+            if (row == null || !row.exists()) {
+                return;
+            }
+            bytes += row.row().length;
+            if (bytes > context.loads().transactionBytes()) {
+                throw new TransactionSink.TooLarge();
+            }
+            // The statement has not counted the values that an update keeps, nor the keys of a
+            // batch.
+            memory.accept(
+                    row.kind() == Change.Kind.UPDATED ? BUFFERED_BYTES + row.row().length : 0);
+        }
+    }
+
+    /** Gives the change with a sort key and an index; null once a value was invalid. */
+    private interface Rows {
+        @Nullable RowChange get(byte[] key, int index, Violations invalid);
+    }
+
+    private @Nullable RowChange row(
+            TargetBranch target, byte[] key, int index, Violations invalid) {
+        TargetType type = target.typeOf(key);
+        States states = changes.states(index);
+        checkValues(type, key, states, invalid);
+        return invalid.isEmpty()
+                ? RowChange.ofValues(type, key, null, states.before(), states.after())
+                : null;
     }
 
     private WriteOutcome inBulk() {
         try (ExternalSorter sorter = newSorter()) {
-            var _ = sort(sorter);
+            var _ = sort(sorter, (_, _) -> {});
             try (var locked = new LockedBranch(context, write.branch(), write.schemaVersion())) {
                 BranchSnapshot head = locked.snapshot();
                 var target =
@@ -181,7 +223,12 @@ public final class StatementWriter {
                                 reads,
                                 changedSince(head.branch(), head.layers(), head.now()),
                                 _ -> {});
-                CheckedChanges checked = check(sorter, target, premises, locked.newSink(), _ -> {});
+                CheckedChanges checked =
+                        check(
+                                sorter,
+                                premises,
+                                locked.newSink(),
+                                (key, index, invalid) -> row(target, key, index, invalid));
                 locked.finish();
                 return committer.commit(
                         request,
@@ -203,27 +250,28 @@ public final class StatementWriter {
         return new ExternalSorter(context.loads().folder(), context.loads().partBytes());
     }
 
-    /** Sorts the keys with the indexes of their changes, and returns the numbers of their types. */
-    private Set<Integer> sort(ExternalSorter sorter) {
+    /**
+     * Sorts the keys with the indexes of their changes, and returns the numbers of their types.
+     *
+     * @param changed gets the sort key and the index of each change, in the order of the statement
+     */
+    private Set<Integer> sort(ExternalSorter sorter, ObjIntConsumer<byte[]> changed) {
         var types = new HashSet<Integer>();
         ObjIntConsumer<EntityKey> add =
-                (key, index) -> {
-                    Ref ref = rows.ref(key);
+                (entity, index) -> {
+                    Ref ref = rows.ref(entity);
+                    byte[] key = SortKeys.of(ref);
                     types.add(ref.type());
-                    sorter.add(
-                            SortKeys.of(ref),
-                            ByteBuffer.allocate(Integer.BYTES).putInt(index).array());
+                    sorter.add(key, ByteBuffer.allocate(Integer.BYTES).putInt(index).array());
+                    if (index != UNCHANGED) {
+                        changed.accept(key, index);
+                    }
                 };
         for (int index = 0; index < write.changes().size(); index++) {
             add.accept(changes.key(index), index);
         }
         write.unchanged().forEach(key -> add.accept(key, UNCHANGED));
         return types;
-    }
-
-    private boolean onlyUpdates() {
-        return IntStream.range(0, write.changes().size())
-                .allMatch(index -> changes.states(index).kind() == Change.Kind.UPDATED);
     }
 
     private void checkValues(TargetType type, byte[] key, States states, Violations violations) {
@@ -251,16 +299,11 @@ public final class StatementWriter {
     }
 
     /**
-     * @param memory is told the bytes of the updated rows. The statement has not counted the values
-     *     that they keep, nor the keys of a batch.
      * @throws WriteRejected after a conflict or a violation
      */
     private CheckedChanges check(
-            ExternalSorter sorter,
-            TargetBranch target,
-            Premises premises,
-            ChangeSink sink,
-            LongConsumer memory) {
+            ExternalSorter sorter, Premises premises, ChangeSink sink, Rows source) {
+        TargetBranch target = premises.target();
         var violations = new LoadViolations(VIOLATIONS_MAX);
         var invalid = new LoadViolations(VIOLATIONS_MAX);
         CheckOptions options =
@@ -271,23 +314,15 @@ public final class StatementWriter {
             for (Iterator<KeyedBytes> sorted = sorter.sorted(); sorted.hasNext(); ) {
                 KeyedBytes next = sorted.next();
                 byte[] key = next.key();
-                TargetType type = target.typeOf(key);
                 int index = ByteBuffer.wrap(next.value()).getInt();
-                States states = index == UNCHANGED ? null : changes.states(index);
-                if (states != null) {
-                    checkValues(type, key, states, invalid);
-                }
+                RowChange row = index == UNCHANGED ? null : source.get(key, index, invalid);
                 // After an invalid value, the other rows are only searched for more of them.
                 if (!invalid.isEmpty()) {
                     continue;
                 }
-                premises.require(type, key, states == null ? Change.Kind.UPDATED : states.kind());
-                if (states != null) {
-                    var row = RowChange.ofValues(type, key, null, states.before(), states.after());
-                    memory.accept(
-                            states.kind() == Change.Kind.UPDATED
-                                    ? BUFFERED_BYTES + row.row().length
-                                    : 0);
+                premises.require(
+                        target.typeOf(key), key, row == null ? Change.Kind.UPDATED : row.kind());
+                if (row != null) {
                     checker.add(row);
                 }
             }
