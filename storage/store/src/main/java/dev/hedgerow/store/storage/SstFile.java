@@ -3,6 +3,7 @@ package dev.hedgerow.store.storage;
 import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import org.rocksdb.EnvOptions;
 import org.rocksdb.Options;
@@ -16,6 +17,8 @@ final class SstFile implements AutoCloseable {
     private final Path file;
     private final EnvOptions environment = new EnvOptions();
     private final SstFileWriter writer;
+    private final ByteBuffer key = ByteBuffer.allocateDirect(256);
+    private final ByteBuffer value = ByteBuffer.allocateDirect(4096);
     private long rows;
     private long bytes;
 
@@ -33,7 +36,12 @@ final class SstFile implements AutoCloseable {
 
     /** Appends a row. */
     void add(KeyedBytes row) throws RocksDBException {
-        writer.put(row.key(), row.value());
+        // For an array, JNI allocates a copy on each call.
+        if (row.key().length <= key.capacity() && row.value().length <= value.capacity()) {
+            writer.put(key.clear().put(row.key()).flip(), value.clear().put(row.value()).flip());
+        } else {
+            writer.put(row.key(), row.value());
+        }
         rows++;
         bytes += row.key().length + row.value().length;
     }
