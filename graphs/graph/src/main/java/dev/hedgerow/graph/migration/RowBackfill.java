@@ -1,12 +1,14 @@
 package dev.hedgerow.graph.migration;
 
 import dev.hedgerow.graph.SchemaMigrationResult;
+import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.graph.commit.RowViolations;
 import dev.hedgerow.graph.commit.UniqueCheck;
 import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.BranchRecord;
+import dev.hedgerow.graph.storage.BranchSnapshot;
 import dev.hedgerow.graph.storage.DegreeLimit;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.GraphKeys;
@@ -73,6 +75,9 @@ final class RowBackfill {
     private final String branch;
     private final int version;
 
+    /** The last task for which a {@link SortedBackfill} was tried. */
+    private int sortedTask = -1;
+
     RowBackfill(GraphContext context, String branch, int version) {
         this.context = context;
         this.branch = branch;
@@ -90,7 +95,10 @@ final class RowBackfill {
     }
 
     private sealed interface Page {
-        record Written(int size, long rows, long total) implements Page {}
+        record Written(long size, long rows, long total) implements Page {}
+
+        /** The next task has not begun, and can be done in one sorted pass. */
+        record Sortable(int task, long rows, long total) implements Page {}
 
         record Paused() implements Page {}
 
@@ -113,6 +121,9 @@ final class RowBackfill {
                         ((Outcome.Committed<Page>)
                                         context.store().transact(OPTIONS, tx -> next(tx, rows)))
                                 .value();
+                if (page instanceof Page.Sortable sortable) {
+                    page = sorted(sortable, progress);
+                }
                 size = Math.min(sizeMax, 2 * size);
                 context.schemas()
                         .backfilled()
@@ -128,12 +139,46 @@ final class RowBackfill {
             }
             switch (page) {
                 case Page.Written written -> last = written;
-                case Page.Paused _ -> context.environment().clock().sleep(WAIT);
+                case Page.Sortable _, Page.Paused _ -> context.environment().clock().sleep(WAIT);
                 case Page.Done _ -> {
                     return;
                 }
             }
         }
+    }
+
+    /** Does the whole task, or nothing that counts as progress if the branch is written to. */
+    private Page.Written sorted(Page.Sortable next, SchemaMigrationResult.Progress progress) {
+        sortedTask = next.task();
+        long rows = 0;
+        try (var open = BranchSnapshot.open(context, new ViewAddress.Head(branch))) {
+            if (open.branch().pendingVersion() == version) {
+                Key position = open.layers().space().migration();
+                rows =
+                        new SortedBackfill(
+                                        context,
+                                        open,
+                                        context.rows(open.branch())
+                                                .pending()
+                                                .types()
+                                                .get(next.task()),
+                                        (checked, _) ->
+                                                progress.at(next.rows() + checked, next.total()))
+                                .run((tx, all) -> {
+                                    // A worker that has lost its lease must not move the progress
+                                    // back.
+                                    if (tx.get(position).orElseThrow().tuple().number(0)
+                                            == next.task()) {
+                                        tx.put(
+                                                position,
+                                                Tuple.of(next.task() + 1, null, next.rows() + all));
+                                    }
+                                });
+            }
+        } catch (SortedBackfill.Outdated _) {
+            // The pages take over.
+        }
+        return new Page.Written(rows, next.rows() + rows, next.total());
     }
 
     private Page next(Transaction tx, int size) {
@@ -147,13 +192,21 @@ final class RowBackfill {
         if (isDone(tx, space, rows.pending())) {
             return new Page.Done();
         }
-        if (isPaused(tx, space)) {
+        if (isPaused(context, tx, space)) {
             return new Page.Paused();
         }
 
         List<EntityType> tasks = tasks(rows.pending());
         Tuple at = tx.get(space.migration()).orElseThrow().tuple();
         int task = (int) at.number(0);
+        long total = tasks.stream().mapToLong(stored::count).sum();
+        List<TypeChange> types = rows.pending().types();
+        if (at.isNull(1)
+                && task > sortedTask
+                && task < types.size()
+                && SortedBackfill.suits(types.get(task))) {
+            return new Page.Sortable(task, at.number(2), total);
+        }
         EntityType type = tasks.get(task);
         Optional<Ref> last =
                 at.isNull(1) ? Optional.empty() : Optional.of(Ref.of(type, at.tuple(1)));
@@ -168,8 +221,7 @@ final class RowBackfill {
                                 task,
                                 GraphKeys.ref(type, page.get(count - 1).key()).tuple(),
                                 done));
-        return new Page.Written(
-                count, done, Math.max(done, tasks.stream().mapToLong(stored::count).sum()));
+        return new Page.Written(count, done, Math.max(done, total));
     }
 
     /** Validates and converts rows from the start of a page, and returns how many. */
@@ -212,7 +264,8 @@ final class RowBackfill {
         return count;
     }
 
-    private boolean isPaused(Transaction tx, BranchKeys space) {
+    /** Whether a writer that backfills have overtaken is waiting for its turn. */
+    static boolean isPaused(GraphContext context, Transaction tx, BranchKeys space) {
         return tx.get(space.migrationPause())
                 .filter(until -> Transaction.counter(until) > context.store().time().toEpochMilli())
                 .isPresent();
@@ -290,8 +343,7 @@ final class RowBackfill {
 
         @Override
         public void remove(byte[] key) {
-            throw new IllegalStateException(
-                    "Internal error: a backfill releases a value; report this as a bug");
+            throw releasedValue();
         }
     }
 
@@ -305,5 +357,10 @@ final class RowBackfill {
                                 .collect(Collectors.joining("; ")),
                 Reason.EXISTING_ROWS.with(rows.size()),
                 rows);
+    }
+
+    static IllegalStateException releasedValue() {
+        return new IllegalStateException(
+                "Internal error: a backfill releases a value; report this as a bug");
     }
 }

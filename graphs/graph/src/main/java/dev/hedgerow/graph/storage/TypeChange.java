@@ -67,6 +67,11 @@ public final class TypeChange {
         return rules.isEmpty();
     }
 
+    /** Whether stored rows get converted values. */
+    public boolean convertsValues() {
+        return !converted.isEmpty();
+    }
+
     /** The new unique rules with their steps. */
     public Map<Constraint.Unique, SchemaStep> uniques() {
         return uniques;
@@ -90,7 +95,7 @@ public final class TypeChange {
         if (!rules.check(next, place, report)) {
             return Optional.empty();
         }
-        var values = new HashMap<>(row);
+        Map<Integer, Object> values = convertsValues() ? new HashMap<>(row) : row;
         converted.keySet().forEach(number -> values.compute(number, (_, _) -> next.get(number)));
         var prepared = new Prepared(next, values);
         if (!converted.isEmpty() && prepared.stored().length > RowCheck.ROW_BYTES_MAX) {
