@@ -3,11 +3,11 @@ package dev.hedgerow.graph.load.tables;
 import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.storage.GraphKeys;
+import dev.hedgerow.graph.storage.SortedRanges;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.kernel.ShellWords;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.OpenValues;
-import dev.hedgerow.store.Reader.Entry;
 import dev.hedgerow.store.Tuple;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -34,6 +34,7 @@ import java.util.stream.StreamSupport;
 final class RelationshipJoin {
     private final JoinedRows out;
     private final boolean hasStored;
+    private final SortedRanges storedRows;
 
     private record Row(
             Mention mention,
@@ -44,6 +45,7 @@ final class RelationshipJoin {
     RelationshipJoin(JoinedRows out) {
         this.out = out;
         hasStored = out.branch.count(out.relationships.type()) > 0;
+        storedRows = new SortedRanges(out.branch, space -> space.rows(out.relationships.type()));
     }
 
     void run(Endpoints found) {
@@ -163,18 +165,19 @@ final class RelationshipJoin {
 
         void readStored() {
             int number = out.relationships.type().number();
-            for (Entry entry :
-                    out.branch.scan(space ->
+            storedRows.read(
+                    space ->
                             space.between(
                                     number,
                                     Tuple.of(ends.getFirst()),
                                     Tuple.of(ends.getLast()),
-                                    type))) {
-                hold(entry.value().length);
-                OpenRow row = OpenRow.of(out.relationships.decode(entry.value()));
-                stored.put(row.id(), row);
-                taken.add(row.id());
-            }
+                                    type),
+                    entry -> {
+                        hold(entry.value().length);
+                        OpenRow row = OpenRow.of(out.relationships.decode(entry.value()));
+                        stored.put(row.id(), row);
+                        taken.add(row.id());
+                    });
         }
 
         void join() {
