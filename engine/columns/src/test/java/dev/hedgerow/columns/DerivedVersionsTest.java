@@ -148,11 +148,12 @@ class DerivedVersionsTest {
         graph.createBranch(CreateBranch.of(name, "ann").from(from));
     }
 
-    private void migrate(String branch, String text) {
+    /** Returns the new version, which is pending if rows must be read. */
+    private int migrate(String branch, String text) {
         Schema schema = Schemas.parse("items.pg", text);
-        var _ =
-                store.transact(tx ->
-                        graph.changeSchema(TRUSTED, tx, branch, schema, Optional.empty(), "ann"));
+        return store.transact(tx ->
+                        graph.changeSchema(TRUSTED, tx, branch, schema, Optional.empty(), "ann"))
+                .version();
     }
 
     /**
@@ -270,6 +271,20 @@ class DerivedVersionsTest {
     }
 
     @Test
+    void conversionOfASmallTypeDoesNotReadTheOthersAgain() {
+        fill();
+        migrate("main", ITEMS + "node Tag { id: I64 @key  size: I32? }");
+        write("main", List.of(node(RowOperation.MERGE, "Tag", Map.of("id", 1, "size", 7))));
+        var _ = get(ViewAddress.MAIN);
+
+        int version = migrate("main", ITEMS + "node Tag { id: I64 @key  size: String? }");
+        graph.completeSchema(TRUSTED, "main", version, "ann", (_, _) -> {});
+
+        assertEqualsTheStore(ViewAddress.MAIN);
+        assertThat(versions.statistics().scanned()).isOne();
+    }
+
+    @Test
     void P7_anyCommitOfARandomHistoryEqualsTheStore() {
         for (int run = 0; run < Scale.of(60); run++) {
             long seed = Seeds.next();
@@ -356,6 +371,7 @@ class DerivedVersionsTest {
                     branches.remove(branch);
                 }
                 case 3, 4 -> migrate(branch, schema(graph.schema(branch)));
+                case 7 -> convert(branch);
                 case 5, 6 -> {
                     String from = any(branches);
                     if (!from.equals(branch)) {
@@ -378,7 +394,23 @@ class DerivedVersionsTest {
             }
         }
 
-        /** Adds and widens types and properties. Drops are refused, on which derivation relies. */
+        /** Converts a property between text and number, and can drop types with their rows. */
+        private void convert(String branch) {
+            String text = schema(graph.schema(branch));
+            text =
+                    text.contains("count: String?")
+                            ? text.replace("count: String?", "count: U64?")
+                            : text.replaceAll("count: U..\\?", "count: String?");
+            int version =
+                    migrate(
+                            branch,
+                            random.nextInt(3) == 0
+                                    ? text.replaceAll("(node Tag|edge Tagged).*", "")
+                                    : text);
+            graph.completeSchema(TRUSTED, branch, version, "ann", (_, _) -> {});
+        }
+
+        /** Adds and widens types and properties, and seldom drops one. */
         private String schema(Schema now) {
             NodeType item = now.node("Item").orElseThrow();
             var properties = new ArrayList<String>();

@@ -10,6 +10,7 @@ import dev.hedgerow.graph.storage.BranchSnapshot;
 import dev.hedgerow.graph.storage.CommitCodec;
 import dev.hedgerow.graph.storage.ErasedRows;
 import dev.hedgerow.graph.storage.GraphContext;
+import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.ResolvedView;
 import dev.hedgerow.graph.storage.RetainedBranches;
@@ -36,8 +37,8 @@ import java.util.function.Predicate;
  * the other commit can be older than the retention.
  *
  * <p>A type or property that only the view has is empty, or has its filler, in all rows that the
- * path does not list. That is false across a conversion and back across a drop, so there is no path
- * there.
+ * path does not list. That is false across a conversion and back across a drop, so there all rows
+ * of that type count as changed.
  */
 public final class CommitPath {
 
@@ -78,18 +79,8 @@ public final class CommitPath {
         boolean visit(Reader reader, BranchKeys space, Entry entry);
     }
 
-    /**
-     * Returns false if the visitor stopped, if the log of the first commit was deleted, or if there
-     * is no path.
-     */
+    /** Returns false if the visitor stopped, or if the log of the first commit was deleted. */
     private boolean walk(Visitor visitor) {
-        if (!context.history()
-                .unreadable(
-                        context.rows(from.schemaVersion()).schema(),
-                        context.rows(to.schemaVersion()).schema())
-                .isEmpty()) {
-            return false;
-        }
         CommitTimestamp common = from.commonUntil(to);
         if (from.commit().isAfter(common)) {
             try (var now = context.store().snapshot()) {
@@ -101,6 +92,14 @@ public final class CommitPath {
             }
         }
         return walk(reader(), to, common, visitor);
+    }
+
+    /** The types whose rows differ without being listed. */
+    private List<EntityType> rewritten() {
+        return context.history()
+                .unreadable(
+                        context.rows(from.schemaVersion()).schema(),
+                        context.rows(to.schemaVersion()).schema());
     }
 
     private Reader reader() {
@@ -123,12 +122,13 @@ public final class CommitPath {
     /** See {@code GraphView.distanceFrom}. */
     public Optional<Commit.Distance> distance(long max) {
         long[] commits = {0};
-        long[] rows = {0};
+        long[] rows = {rewritten().stream().mapToLong(view.layers()::count).sum()};
         boolean complete =
-                walk((_, _, entry) -> {
-                    rows[0] += CommitCodec.decode("", entry).counts().total();
-                    return ++commits[0] + rows[0] <= max;
-                });
+                rows[0] <= max
+                        && walk((_, _, entry) -> {
+                            rows[0] += CommitCodec.decode("", entry).counts().total();
+                            return ++commits[0] + rows[0] <= max;
+                        });
         return complete ? Optional.of(new Commit.Distance(commits[0], rows[0])) : Optional.empty();
     }
 
@@ -150,6 +150,12 @@ public final class CommitPath {
                                 }));
         if (!complete) {
             return false;
+        }
+        for (EntityType type : rewritten()) {
+            for (Entry entry : view.layers().scan(space -> space.rows(type))) {
+                Ref ref = GraphKeys.ref(type, entry.key());
+                (ref instanceof Ref.NodeRef ? nodes : edges).add(ref);
+            }
         }
         Predicate<Ref> isDropped =
                 ref -> ref.isHidden() || mapper.schema().find(ref.type()).isEmpty();
