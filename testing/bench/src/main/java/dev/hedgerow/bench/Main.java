@@ -27,10 +27,11 @@ import java.util.Optional;
  * adds another server of the DynamoDB API to the comparison. {@code --ldbc=DIRECTORY} and {@code
  * --lsqb=DIRECTORY} name the official query texts of these benchmarks, {@code --python=PROGRAM} a
  * Python that has LadybugDB or DoltLite, and {@code --only=PATTERN} the queries or workloads.
- * {@code --before=DIRECTORY} is the distribution of another build, {@code --neo4j=DIRECTORY} that
- * of Neo4j, and {@code --falkordb=DIRECTORY} that of FalkorDB. {@code --scale}, {@code --effort}
- * and {@code --rounds} shorten or lengthen {@code bolt}, the first two {@code trees} and {@code
- * sources}, and the first and the last {@code peers} and {@code served}.
+ * {@code --before=DIRECTORY} is the distribution of another build (for {@code features}, a Python
+ * with its wheels), {@code --neo4j=DIRECTORY} that of Neo4j, and {@code --falkordb=DIRECTORY} that
+ * of FalkorDB. {@code --scale}, {@code --effort} and {@code --rounds} shorten or lengthen {@code
+ * bolt}, the first two {@code trees} and {@code sources}, and the first and the last {@code peers},
+ * {@code features} and {@code served}.
  */
 public final class Main {
     private static final String PEER = "--peer=";
@@ -45,6 +46,7 @@ public final class Main {
                     "--before=",
                     "--neo4j=",
                     "--falkordb=",
+                    "--typescript=",
                     "--scale=",
                     "--effort=",
                     "--rounds=");
@@ -114,7 +116,13 @@ public final class Main {
                         option(args, "--python="),
                         factor(args, "--scale="),
                         option(args, "--rounds=")),
-                new PeersBench("anomalies", option(args, "--python="), List.of()),
+                PeersBench.features(
+                        option(args, "--python="),
+                        factor(args, "--scale="),
+                        Arrays.stream(args)
+                                .filter(arg -> arg.matches("--(only|rounds|before|typescript)=.*"))
+                                .toList()),
+                new PeersBench("peers", "anomalies", option(args, "--python="), List.of()),
                 new HttpBench(),
                 new BuildsBench(option(args, "--before=").map(Path::of)),
                 new ForwardBench(),
