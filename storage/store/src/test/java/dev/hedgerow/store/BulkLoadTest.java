@@ -67,6 +67,27 @@ final class BulkLoadTest {
     }
 
     @Test
+    void loadWithoutRowsEndsWithoutReadingItsRanges() {
+        Environment environment = Environment.system();
+        var disk = new MemoryDisk(environment.clock());
+        try (Store store = Stores.open(disk.attach(), environment)) {
+            try (var load = store.bulkLoad(List.of(LOADED))) {
+                for (int i = 0; i < ROWS; i++) {
+                    load.put(row(i), Tuple.of(i));
+                }
+                load.finish();
+                var _ = publish(store, load);
+            }
+            long before = disk.steps();
+
+            store.bulkLoad(List.of(LOADED)).close();
+
+            assertThat(disk.steps() - before).isLessThan(ROWS / 10);
+            var _ = put(store, row(1), 7);
+        }
+    }
+
+    @Test
     void loadThatWasDeclaredAbandonedCannotBePublished() {
         Environment environment = Environment.system();
         try (Store store = Stores.open(new MemoryDisk(environment.clock()).attach(), environment);

@@ -140,7 +140,10 @@ public final class ActiveBulkLoad implements BulkLoad {
         try {
             rows.close();
         } finally {
-            cleaner.close(new LoadRecord(begun, Optional.empty(), ranges, ""));
+            // Without rows, there are no ranges to search for them.
+            cleaner.close(
+                    new LoadRecord(
+                            begun, Optional.empty(), rows.count() == 0 ? List.of() : ranges, ""));
         }
     }
 }
