@@ -13,16 +13,23 @@ public final class JsonSize {
     /** The approximate number of values and names, never too low. Also for invalid texts. */
     public static int values(byte[] json) {
         int values = 1;
-        boolean quoted = false;
         for (int i = 0; i < json.length; i++) {
             switch (json[i]) {
-                case '"' -> quoted = !quoted;
-                case '\\' -> i += quoted ? 1 : 0;
-                case ',', ':', '[', '{' -> values += quoted ? 0 : 1;
+                case '"' -> i = closingQuote(json, i + 1);
+                case ',', ':', '[', '{' -> values++;
                 default -> {}
             }
         }
         return values;
+    }
+
+    /** The index of the quote that ends a string, or one behind the text. */
+    private static int closingQuote(byte[] json, int from) {
+        int at = from;
+        while (at < json.length && json[at] != '"') {
+            at += json[at] == '\\' ? 2 : 1;
+        }
+        return at;
     }
 
     /** The heap that parsed values need in addition to their text. */

@@ -78,7 +78,7 @@ final class DumpLines {
             crc.update(records);
             var deflated = new ByteArrayOutputStream();
             try (var deflater = new Deflater(Deflater.BEST_SPEED);
-                    var out = new DeflaterOutputStream(deflated, deflater)) {
+                    var out = new DeflaterOutputStream(deflated, deflater, PAGE_BYTES / 4)) {
                 out.write(records);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
