@@ -67,8 +67,19 @@ record Column(String name, ValueType type, RowField field) {
         return field instanceof RowField.Key || field instanceof RowField.End;
     }
 
+    /** Whether it has an id, or all properties of an open graph's entity. */
+    boolean seldomRepeats() {
+        return field instanceof RowField.Key
+                || field instanceof RowField.OnlyKey
+                || type == Scalar.UUID
+                || type instanceof ValueType.OpenMap;
+    }
+
     /** A value as CSV has it: ISO 8601, base64, and JSON for what is nested. */
     static String text(Object value) {
+        if (value instanceof String text) {
+            return text;
+        }
         if (value instanceof Json json) {
             return json.text();
         }

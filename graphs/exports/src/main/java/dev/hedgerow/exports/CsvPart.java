@@ -28,6 +28,11 @@ final class CsvPart implements Part {
     private final List<Column> columns;
     private final @Nullable String[] row;
 
+    /** The last list with its text. Most nodes have the labels of the one before. */
+    private List<?> lastList = List.of();
+
+    private String lastListText = "[]";
+
     CsvPart(List<Column> columns) {
         this.columns = columns;
         row = new String[columns.size()];
@@ -62,7 +67,15 @@ final class CsvPart implements Part {
 
     @Override
     public void value(int column, Object value) {
-        row[column] = Column.text(value);
+        if (!(value instanceof List<?> list)) {
+            row[column] = Column.text(value);
+            return;
+        }
+        if (!list.equals(lastList)) {
+            lastList = list;
+            lastListText = Column.text(list);
+        }
+        row[column] = lastListText;
     }
 
     @Override

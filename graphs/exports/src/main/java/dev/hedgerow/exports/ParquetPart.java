@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
@@ -44,7 +45,7 @@ import org.xerial.snappy.Snappy;
 final class ParquetPart implements Part {
     private static final int DECIMAL_BYTES = 16;
 
-    private final ParquetProperties properties = ParquetProperties.builder().build();
+    private final ParquetProperties properties;
     private final MessageType schema;
     private final ColumnChunkPageWriteStore pages;
     private final ColumnWriteStore store;
@@ -54,6 +55,12 @@ final class ParquetPart implements Part {
     private long rows;
 
     ParquetPart(List<Column> columns) {
+        // The library would fill a dictionary for each of them, only to drop it.
+        var builder = ParquetProperties.builder();
+        columns.stream()
+                .filter(Column::seldomRepeats)
+                .forEach(each -> builder.withDictionaryEncoding(each.name(), false));
+        properties = builder.build();
         schema =
                 new MessageType(
                         "row",
@@ -181,7 +188,12 @@ final class ParquetPart implements Part {
                     write(column, list.get(i), i == 0 ? repetition : definition, definition + 1);
                 }
             }
-            default -> writer.write(Binary.fromString(Column.text(value)), repetition, definition);
+            default ->
+                    writer.write(
+                            Binary.fromConstantByteArray(
+                                    Column.text(value).getBytes(StandardCharsets.UTF_8)),
+                            repetition,
+                            definition);
         }
     }
 
