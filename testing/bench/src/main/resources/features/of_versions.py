@@ -211,8 +211,10 @@ def copies(c: Case) -> None:
             timeout=TIMEOUT,
         )
         with c.step("push" + tag):
-            clone.origin.push(at, message="change", token=token)
+            pushed = clone.origin.push(at, message="change", token=token)
         same(total(origin, at), total(clone, at))
+        # An open review is checked again in the background after the next commit of its target.
+        origin.reviews.close(pushed.review)
     node = origin.query("MATCH (p:Person {id: $id}) RETURN elementId(p)", {"id": d.ids[5]}).scalar()
     with c.step("erase one node =", compacts=True):
         (origin.erase("Person", d.ids[5]) if c.typed else origin.erase("Node", node)).wait()
