@@ -17,6 +17,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.apache.lucene.search.AcceptDocs;
+import org.apache.lucene.search.DocAndFloatFeatureBuffer;
 import org.apache.lucene.search.DocIdSetIterator;
 import org.apache.lucene.search.ScoreDoc;
 import org.apache.lucene.search.TopKnnCollector;
@@ -151,12 +152,16 @@ public final class NeighbourSearch {
                         .reader()
                         .getFloatVectorValues(Segment.VECTOR)
                         .scorer(indexed);
-        DocIdSetIterator vectors = scorer.iterator();
-        DocIdSetIterator accepted = segment.iterator();
-        while (accepted.nextDoc() != DocIdSetIterator.NO_MORE_DOCS) {
-            step();
-            propose(segment.mask, vectors.advance(accepted.docID()), scorer.score());
-        }
+        // Lucene scores a batch where its vectors are mapped, but copies a single one.
+        VectorScorer.Bulk batches = scorer.bulk(segment.iterator());
+        var batch = new DocAndFloatFeatureBuffer();
+        do {
+            var _ = batches.nextDocsAndScores(DocIdSetIterator.NO_MORE_DOCS, null, batch);
+            for (int i = 0; i < batch.size; i++) {
+                step();
+                propose(segment.mask, batch.docs[i], batch.features[i]);
+            }
+        } while (batch.size > 0);
     }
 
     /** The error of a dot product has no such bound, because its terms can cancel. */
