@@ -90,8 +90,8 @@ public interface Storage extends AutoCloseable {
     void flush();
 
     /**
-     * Rewrites the files that have keys of an interval, without obsolete data. Open cursors can
-     * keep the old files.
+     * Rewrites the files that have obsolete data of an interval, without it. Open cursors can keep
+     * the old files.
      */
     void compact(byte[] from, byte[] to);
 

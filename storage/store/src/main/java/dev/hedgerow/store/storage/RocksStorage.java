@@ -29,8 +29,6 @@ import org.rocksdb.AbstractNativeReference;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.Checkpoint;
 import org.rocksdb.ColumnFamilyOptions;
-import org.rocksdb.CompactRangeOptions;
-import org.rocksdb.CompactRangeOptions.BottommostLevelCompaction;
 import org.rocksdb.CompressionType;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.IngestExternalFileOptions;
@@ -43,6 +41,8 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.SizeApproximationFlag;
 import org.rocksdb.Slice;
+import org.rocksdb.SstPartitionerFactory;
+import org.rocksdb.SstPartitionerFixedPrefixFactory;
 import org.rocksdb.Status;
 import org.rocksdb.WALRecoveryMode;
 import org.rocksdb.WriteBatch;
@@ -75,9 +75,16 @@ public final class RocksStorage implements Storage {
 
     private static final int USUAL_FILE_LIMIT = 1024;
 
+    /** The length of the prefix that the stored keys of a subspace share. */
+    private static final int SUBSPACE_END = StorageFormat.KEY + Integer.BYTES;
+
     static {
         RocksDB.loadLibrary();
     }
+
+    /** Compactions end a file with its subspace, so small ones share none with large ones. */
+    private final SstPartitionerFactory bySubspace =
+            new SstPartitionerFixedPrefixFactory(SUBSPACE_END);
 
     private final Options options;
     private final LRUCache cache;
@@ -133,6 +140,7 @@ public final class RocksStorage implements Storage {
                         .setMaxBackgroundJobs(2)
                         .setMaxOpenFiles(openFilesMax())
                         .setKeepLogFileNum(3)
+                        .setSstPartitionerFactory(bySubspace)
                         .setMaxTotalWalSize(BUFFERS * buffer);
         FolderLock taken = null;
         try {
@@ -168,7 +176,7 @@ public final class RocksStorage implements Storage {
         var hints = new Properties();
         hints.setProperty(
                 "memtable_insert_with_hint_prefix_extractor",
-                "rocksdb.CappedPrefix." + (StorageFormat.KEY + Integer.BYTES));
+                "rocksdb.CappedPrefix." + SUBSPACE_END);
         return Objects.requireNonNull(ColumnFamilyOptions.getColumnFamilyOptionsFromProps(hints));
     }
 
@@ -433,13 +441,12 @@ public final class RocksStorage implements Storage {
     }
 
     @Override
-    public void compact(byte[] from, byte[] to) {
+    public synchronized void compact(byte[] from, byte[] to) {
+        long bytes = bytes(from, to);
+        long allBytes = bytes();
         begin();
-        // tombstones contain their keys, and only the last level drops them
-        try (var how =
-                new CompactRangeOptions()
-                        .setBottommostLevelCompaction(BottommostLevelCompaction.kForce)) {
-            rocks.compactRange(rocks.getDefaultColumnFamily(), from, to, how);
+        try {
+            new IntervalCompaction(rocks, from, to).run(bytes, allBytes);
         } catch (RocksDBException e) {
             throw failed(e, "compacted");
         } finally {
@@ -553,6 +560,7 @@ public final class RocksStorage implements Storage {
         writing.close();
         persisted.close();
         options.close();
+        bySubspace.close();
         buffers.close();
         cache.close();
         if (taken != null) {
