@@ -26,6 +26,8 @@ public enum CacheBudget {
     FRESHNESS(2),
     /** What the merges of reviews would do. */
     EFFECTS(3),
+    /** The next rows of paged differences, the names of nodes, and the ends of relationships. */
+    DERIVED(10),
     /** The sort keys of graph listings. */
     RANKINGS(3),
     /** Parsed expressions of the DynamoDB API. */

@@ -3,6 +3,9 @@ package dev.hedgerow.columns;
 import dev.hedgerow.columns.table.OpenValueMapper;
 import dev.hedgerow.cypher.EntitySet;
 import dev.hedgerow.cypher.GraphData;
+import dev.hedgerow.graph.DerivedValues;
+import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.kernel.HeapSize;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.kernel.ValueMap;
 import dev.hedgerow.schema.OpenValues;
@@ -52,8 +55,35 @@ public record ObservedSchema(List<Label> labels, List<Connection> connections) {
     public record Connection(
             String from, String type, String to, long count, Map<String, String> properties) {}
 
-    /** Reads the ends of all relationships, and a sample of each label and type. */
-    public static ObservedSchema of(GraphData graph, ResourceAccount account) {
+    /**
+     * The most frequent connections of a commit, which hidden properties do not affect.
+     *
+     * @param counts by the label of the source, the type, and the label of the target
+     */
+    private record Ends(List<Map.Entry<List<String>, Long>> counts) {
+        long bytes() {
+            return counts.stream()
+                    .mapToLong(each -> ENTRY_BYTES + HeapSize.of(each.getKey()))
+                    .sum();
+        }
+    }
+
+    /**
+     * Reads a sample of each label and type, and once for each commit the ends of all
+     * relationships.
+     */
+    public static ObservedSchema of(
+            GraphId id, GraphVersion version, DerivedValues derived, ResourceAccount account) {
+        var slot = derived.slot(id, Ends.class, DerivedValues.State.of(version.lineage()));
+        Ends ends = slot.get().orElse(null);
+        if (ends == null) {
+            ends = new Ends(largest(ends(version.data(), account)).map(Map.Entry::copyOf).toList());
+            slot.keep(ends, ends.bytes());
+        }
+        return of(version.data(), ends, account);
+    }
+
+    private static ObservedSchema of(GraphData graph, Ends known, ResourceAccount account) {
         var sizes = new HashMap<String, Long>();
         graph.vocabulary()
                 .labels()
@@ -77,7 +107,7 @@ public record ObservedSchema(List<Label> labels, List<Connection> connections) {
                         .toList();
         var types = new HashMap<String, Map<String, String>>();
         List<Connection> connections =
-                largest(ends(graph, account))
+                known.counts().stream()
                         .map(ends -> {
                             account.checkpoint();
                             List<String> names = ends.getKey();

@@ -48,6 +48,7 @@ import dev.hedgerow.query.admission.WriteTurns;
 import dev.hedgerow.query.compare.Breakage;
 import dev.hedgerow.query.embedding.EmbedOperation;
 import dev.hedgerow.query.embedding.EmbeddingQueue;
+import dev.hedgerow.schema.HiddenProperties;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.search.SearchIndexes;
@@ -195,7 +196,7 @@ public final class Queries {
     }
 
     private boolean purge(GraphId graph) {
-        graphs.purgeSummaries(graph);
+        graphs.purgeDerived(graph);
         return versions.purge(graph, scheduler.spills().purge(graph));
     }
 
@@ -713,13 +714,16 @@ public final class Queries {
     }
 
     /** Infers the schema of an open graph from the entities that readers of an address see. */
-    public ObservedSchema observe(Graph graph, ViewAddress at, String owner, Duration timeout) {
+    public ObservedSchema observe(
+            Graph graph, ViewAddress at, HiddenProperties hidden, String owner, Duration timeout) {
         return inspect(
                 graph,
                 at,
                 owner,
                 timeout,
-                (version, account) -> ObservedSchema.of(version.data(), account));
+                (version, account) ->
+                        ObservedSchema.of(
+                                graph.id(), version.masked(hidden), graphs.derived(), account));
     }
 
     /** Caps the working memory of each token at the supplied bytes, unless they are 0. */

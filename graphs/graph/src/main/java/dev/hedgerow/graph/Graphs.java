@@ -80,6 +80,7 @@ public final class Graphs {
     private final Ancestry ancestry;
     private final KeySummaries summaries;
     private final ReadCache<Name, Optional<CatalogEntry>> named;
+    private final DerivedValues derived = new DerivedValues();
     private final UsageCounters usage = new UsageCounters();
     private volatile BiConsumer<GraphId, String> writes = (_, _) -> {};
     private volatile Consumer<GraphId> uses = _ -> {};
@@ -316,9 +317,15 @@ public final class Graphs {
         return graph.id();
     }
 
-    /** Forgets what this server has derived from the keys of a graph, after an erasure. */
-    public void purgeSummaries(GraphId id) {
+    /** Forgets what this server has derived from the rows of a graph, after an erasure. */
+    public void purgeDerived(GraphId id) {
         summaries.purge(id);
+        derived.purge(id);
+    }
+
+    /** What requests on this server have computed from commits. */
+    public DerivedValues derived() {
+        return derived;
     }
 
     /** What graphs have used on this server. */
@@ -342,6 +349,7 @@ public final class Graphs {
                 schemas,
                 ancestry,
                 summaries,
+                derived,
                 loads,
                 CommitPolicy.READ_ONLY,
                 (on, counts) -> {

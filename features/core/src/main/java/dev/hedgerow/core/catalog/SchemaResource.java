@@ -232,17 +232,15 @@ public final class SchemaResource {
                         .onlyCommits());
     }
 
-    private ObservedSchema observe(Principal principal, Graph graph, ViewAddress at) {
+    private ObservedSchema observe(
+            Principal principal, Graph graph, ViewAddress at, Duration timeout) {
         return engine.queries()
-                .inspect(
+                .observe(
                         graph,
                         at,
+                        authorizer.hidden(principal, graph),
                         principal.account(),
-                        PLAN_TIMEOUT,
-                        (version, account) ->
-                                ObservedSchema.of(
-                                        version.masked(authorizer.hidden(principal, graph)).data(),
-                                        account));
+                        timeout);
     }
 
     private Reply show(Call call, ShowSchemaRequest request) {
@@ -272,7 +270,12 @@ public final class SchemaResource {
                                                             view))
                                             : Optional.empty(),
                                     request.counts() && view.schema().isOpen()
-                                            ? Optional.of(observe(call.principal(), open, at))
+                                            ? Optional.of(
+                                                    observe(
+                                                            call.principal(),
+                                                            open,
+                                                            at,
+                                                            PLAN_TIMEOUT))
                                             : Optional.empty())));
         }
     }
@@ -281,11 +284,7 @@ public final class SchemaResource {
      * The labels that the nodes of an open graph's branch have. The caller has authorized the read.
      */
     public List<String> labels(Principal principal, Graph graph, String branch, Duration timeout) {
-        return engine
-                .queries()
-                .observe(graph, new ViewAddress.Head(branch), principal.account(), timeout)
-                .labels()
-                .stream()
+        return observe(principal, graph, new ViewAddress.Head(branch), timeout).labels().stream()
                 .map(ObservedSchema.Label::name)
                 .toList();
     }

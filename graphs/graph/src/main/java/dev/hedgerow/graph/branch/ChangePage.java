@@ -70,8 +70,7 @@ public final class ChangePage {
             return;
         }
         visit(ref, change);
-        if (selection.type().filter(wanted -> !isOf(ref, schema, wanted)).isPresent()
-                || selection.kind().filter(wanted -> wanted != kind).isPresent()) {
+        if (!selects(ref, kind, schema)) {
             return;
         }
         Key position = position(ref);
@@ -95,6 +94,12 @@ public final class ChangePage {
         }
     }
 
+    /** Whether a change belongs to this page or to another one of the same list. */
+    public boolean selects(Ref ref, Change.Kind kind, Schema schema) {
+        return selection.type().filter(wanted -> !isOf(ref, schema, wanted)).isEmpty()
+                && selection.kind().orElse(kind) == kind;
+    }
+
     /**
      * A declared name selects all pairs of a relationship type, unless a node type has that name.
      */
@@ -105,8 +110,19 @@ public final class ChangePage {
                         schema.edges(name).stream().anyMatch(edge -> edge.number() == ref.type()));
     }
 
-    private static Key position(Ref ref) {
+    /** The key by which changes are ordered. */
+    public static Key position(Ref ref) {
         return Key.wrap(Tuple.of(ref instanceof EdgeRef, ref.type(), ref.tuple()).encode());
+    }
+
+    /** The inverse of {@link #position}. */
+    public static Ref ref(Key position) {
+        Tuple parts = Tuple.decode(position.bytes());
+        int type = (int) parts.number(1);
+        Tuple key = parts.tuple(2);
+        return parts.bool(0)
+                ? new EdgeRef(type, key.tuple(0), key.tuple(1), key.from(2))
+                : new Ref.NodeRef(type, key);
     }
 
     /** Whether there are changes after the page. */

@@ -1,8 +1,10 @@
 package dev.hedgerow.graph.merge;
 
 import dev.hedgerow.graph.Change;
+import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.Commit.Difference;
 import dev.hedgerow.graph.Counts;
+import dev.hedgerow.graph.DerivedValues;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.branch.ChangePage;
 import dev.hedgerow.graph.branch.History;
@@ -12,6 +14,7 @@ import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchSnapshot;
 import dev.hedgerow.graph.storage.CommitCodec;
 import dev.hedgerow.graph.storage.CommitCodec.ChangedKey;
+import dev.hedgerow.graph.storage.ErasedRows;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.graph.storage.Layer;
@@ -22,6 +25,7 @@ import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.Schema;
+import dev.hedgerow.store.Key;
 import dev.hedgerow.store.Reader.Entry;
 import java.util.Collections;
 import java.util.Iterator;
@@ -37,7 +41,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Compares two views of a graph. Rows that neither side has changed since their common state are
- * not read, so the cost depends on the number of changes and not on the size of the graph.
+ * not read, so the cost depends on the number of changes and not on the size of the graph. The
+ * first page compares them all, and leaves a {@link ReadAhead} for the next ones.
  */
 public final class Differences {
     private static final int SEEN_BYTES = 64;
@@ -48,37 +53,80 @@ public final class Differences {
         this.graphContext = graphContext;
     }
 
+    /** What the pages of one list have in common. */
+    private record Subject(
+            DerivedValues.State from,
+            DerivedValues.State to,
+            Optional<String> type,
+            Optional<Change.Kind> kind) {}
+
     public Difference between(
             ViewAddress first, ViewAddress second, Difference.Selection selection) {
         try (var from = BranchSnapshot.open(graphContext, first);
                 var to = BranchSnapshot.open(graphContext, second)) {
             var pair = new Pair(from, to, false, false);
-            var page = new ChangePage(selection);
-            var tally = new Counts.Tally();
-            Ref ref = pair.nextRef(_ -> {});
-            for (;
-                    ref != null && !(page.hasMore() && pair.seen.size() > History.KEYS_MAX);
-                    ref = pair.nextRef(_ -> {})) {
-                History.refuseTooMany(pair.seen.size());
-                Change change = pair.compare(ref);
-                if (change != null) {
-                    tally.add(change.key().type(), change.kind());
-                    page.add(
-                            ref,
-                            change.kind(),
-                            namer(ref, pair.before, pair.after).schema(),
-                            () -> change);
+            var subject = new Subject(state(from), state(to), selection.type(), selection.kind());
+            var slot = graphContext.derived().slot(graphContext.id(), ReadAhead.class, subject);
+            return slot.get()
+                    .flatMap(ahead -> comparePage(pair, selection, ahead))
+                    .orElseGet(() -> compareAll(pair, selection, slot));
+        }
+    }
+
+    private DerivedValues.State state(BranchSnapshot view) {
+        return DerivedValues.State.of(
+                new Commit.Lineage(
+                        view.branch().schemaVersion(),
+                        ErasedRows.epoch(view.now(), graphContext.id()),
+                        view.layers().lineage().asOf(view.layers().head())));
+    }
+
+    /** Empty if the page is not within what was read ahead. */
+    private static Optional<Difference> comparePage(
+            Pair pair, Difference.Selection selection, ReadAhead ahead) {
+        Optional<List<Key>> positions = ahead.following(selection.position());
+        if (positions.isEmpty()) {
+            return Optional.empty();
+        }
+        var page = new ChangePage(selection);
+        for (var rest = positions.get().iterator(); rest.hasNext() && !page.hasMore(); ) {
+            Ref ref = ChangePage.ref(rest.next());
+            Change change = pair.compare(ref);
+            // an erasure that is under way can have removed the row
+            if (change != null) {
+                page.add(ref, change.kind(), pair.schemaOf(ref), () -> change);
+            }
+        }
+        return page.hasMore() || ahead.reachesEnd()
+                ? Optional.of(pair.difference(ahead.counts(), ahead.counted(), page))
+                : Optional.empty();
+    }
+
+    private static Difference compareAll(
+            Pair pair, Difference.Selection selection, DerivedValues.Slot<ReadAhead> slot) {
+        var page = new ChangePage(selection);
+        var tally = new Counts.Tally();
+        var ahead = new ReadAhead.Builder(selection.position());
+        boolean isPaged = selection.limit() > 0 && selection.limit() < History.KEYS_MAX;
+        Ref ref = pair.nextRef(_ -> {});
+        for (;
+                ref != null && !(page.hasMore() && pair.seen.size() > History.KEYS_MAX);
+                ref = pair.nextRef(_ -> {})) {
+            History.refuseTooMany(pair.seen.size());
+            Change change = pair.compare(ref);
+            if (change != null) {
+                tally.add(change.key().type(), change.kind());
+                page.add(ref, change.kind(), pair.schemaOf(ref), () -> change);
+                if (isPaged && page.selects(ref, change.kind(), pair.schemaOf(ref))) {
+                    ahead.add(ChangePage.position(ref));
                 }
             }
-            return new Difference(
-                    from.layers().head(),
-                    to.layers().head(),
-                    tally.counts(),
-                    ref == null,
-                    page.changes(),
-                    page.hasMore(),
-                    page.next());
         }
+        if (isPaged && page.hasMore()) {
+            ReadAhead built = ahead.build(tally.counts(), ref == null);
+            slot.keep(built, built.bytes());
+        }
+        return pair.difference(tally.counts(), ref == null, page);
     }
 
     /** See {@code Graph.candidates} and {@code Graph.storedChanges}. */
@@ -114,6 +162,21 @@ public final class Differences {
             this.byName = byName;
             this.before = graphContext.rows(from.branch().schemaVersion());
             this.after = graphContext.rows(to.branch().schemaVersion());
+        }
+
+        Schema schemaOf(Ref ref) {
+            return namer(ref, before, after).schema();
+        }
+
+        Difference difference(Counts counts, boolean counted, ChangePage page) {
+            return new Difference(
+                    from.layers().head(),
+                    to.layers().head(),
+                    counts,
+                    counted,
+                    page.changes(),
+                    page.hasMore(),
+                    page.next());
         }
 
         /** Each row once; null at the end. */

@@ -3,6 +3,7 @@ package dev.hedgerow.graph.storage;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.CommitPolicy;
 import dev.hedgerow.graph.Counts;
+import dev.hedgerow.graph.DerivedValues;
 import dev.hedgerow.graph.EntityIndex;
 import dev.hedgerow.graph.FirstLoad;
 import dev.hedgerow.graph.IdempotencyKey;
@@ -47,6 +48,7 @@ public record GraphContext(
         SchemaVersions schemas,
         Ancestry ancestry,
         KeySummaries summaries,
+        DerivedValues derived,
         LoadRequest.Limits loads,
         CommitPolicy policy,
         BiConsumer<String, Counts> writes,
@@ -75,6 +77,7 @@ public record GraphContext(
                 schemas,
                 ancestry,
                 summaries,
+                derived,
                 loads,
                 other,
                 writes,
@@ -92,6 +95,7 @@ public record GraphContext(
                 schemas,
                 ancestry,
                 summaries,
+                derived,
                 loads,
                 policy,
                 (_, _) -> {},
