@@ -204,7 +204,7 @@ final class ReviewChanges {
                                             target,
                                             source,
                                             captions,
-                                            new Namesakes(core.queries(), principal, graph, target),
+                                            new Namesakes(core, principal, graph, target),
                                             reviews.interpreter(),
                                             version.lastRefusal()
                                                     .map(_ ->
@@ -294,8 +294,7 @@ final class ReviewChanges {
                                         old.source(),
                                         now.source(),
                                         version.captions(),
-                                        new Namesakes(
-                                                core.queries(), principal, graph, now.target()),
+                                        new Namesakes(core, principal, graph, now.target()),
                                         reviews.interpreter(),
                                         version.lastRefusal()
                                                 .map(_ ->

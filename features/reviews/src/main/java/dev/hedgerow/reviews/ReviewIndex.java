@@ -288,7 +288,7 @@ record ReviewIndex(
         MergePreview preview =
                 graph.previewMerge(merge, MergePreview.Page.visiting(types), target.commit());
         // without all captions, none is known to be distinct
-        var _ = captions.complete(List.of(target, source)).distinguish((_, _, _) -> false);
+        var _ = captions.complete(List.of(target, source)).distinguish((_, _) -> Optional.empty());
         Map<String, Counts> summary = GraphViews.counts(preview.changed());
         List<ChangeGroups.Group> groups = types.groups(summary, preview.recreated().total());
         long bytes =

@@ -24,8 +24,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -74,19 +74,16 @@ public final class Captions {
     /** The nodes that have their caption in the state before the changes too. */
     private final Set<NodeKey> earlier = new HashSet<>();
 
-    /** Reads the nodes of the state before the changes. */
+    /** Counts the nodes of the state before the changes. */
     @FunctionalInterface
     public interface Census {
         /**
-         * @param captions of {@link #LENGTH_MAX} code points at most; nodes without any of them may
-         *     be skipped
-         * @param node gets the values of the properties of one node, as strings of that length
-         * @return false if it could not read all
+         * For each of the captions, the number of nodes with a property that has the same {@link
+         * #skeleton} in its first {@link #LENGTH_MAX} code points.
+         *
+         * @return empty if it could not read all nodes
          */
-        boolean read(
-                Set<String> properties,
-                Set<String> captions,
-                Consumer<List<@Nullable Object>> node);
+        Optional<ToIntFunction<String>> count(Set<String> properties, Set<String> captions);
     }
 
     /**
@@ -158,29 +155,14 @@ public final class Captions {
         if (ambiguous.containsAll(named)) {
             return this;
         }
-        var counts = new HashMap<String, Integer>();
-        var wanted = new HashSet<String>();
-        for (NodeKey node : named) {
-            wanted.add(uncut(node));
-            counts.put(skeleton(uncut(node)), 0);
-        }
+        Set<String> wanted = named.stream().map(this::uncut).collect(Collectors.toSet());
         var columns = new TreeSet<>(naming);
         columns.addAll(NAMING);
         columns.addAll(properties.values());
-        boolean isComplete =
-                census.read(
-                        columns,
-                        wanted,
-                        values ->
-                                values.stream()
-                                        .filter(Objects::nonNull)
-                                        .map(value -> skeleton(String.valueOf(value)))
-                                        .distinct()
-                                        .forEach(each ->
-                                                counts.computeIfPresent(each, (_, n) -> n + 1)));
+        Optional<ToIntFunction<String>> counts = census.count(columns, wanted);
         for (NodeKey node : named) {
             int own = earlier.contains(node) ? 1 : 0;
-            if (!isComplete || counts.getOrDefault(skeleton(uncut(node)), 0) > own) {
+            if (counts.isEmpty() || counts.get().applyAsInt(uncut(node)) > own) {
                 ambiguous.add(node);
             }
         }
@@ -195,18 +177,28 @@ public final class Captions {
                 : text;
     }
 
-    /** A subset of the skeleton of Unicode TR 39. */
-    private static String skeleton(String text) {
-        var skeleton = new StringBuilder();
-        IGNORED.matcher(Normalizer.normalize(text, Normalizer.Form.NFKD))
-                .replaceAll("")
-                .toLowerCase(Locale.ROOT)
-                .codePoints()
-                .forEach(letter -> {
-                    int place = CONFUSABLE.indexOf(letter);
-                    skeleton.appendCodePoint(place < 0 ? letter : PROTOTYPES.charAt(place));
-                });
-        return skeleton.toString();
+    /** The same for texts that look alike: a subset of the skeleton of Unicode TR 39. */
+    public static String skeleton(String text) {
+        String plain =
+                isAscii(text)
+                        ? text.replace(" ", "")
+                        : IGNORED.matcher(Normalizer.normalize(text, Normalizer.Form.NFKD))
+                                .replaceAll("");
+        char[] letters = plain.toLowerCase(Locale.ROOT).toCharArray();
+        for (int i = 0; i < letters.length; i++) {
+            int place = CONFUSABLE.indexOf(letters[i]);
+            letters[i] = place < 0 ? letters[i] : PROTOTYPES.charAt(place);
+        }
+        return new String(letters);
+    }
+
+    private static boolean isAscii(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            if (text.charAt(i) > 0x7f) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /**
