@@ -433,3 +433,7 @@ def test_zone_of_a_load_gives_local_times_their_instants(db: hedgerow.Client) ->
     for target, zone in ((graph, "Mars"), (new(db), "UTC")):
         with pytest.raises(hedgerow.InvalidRequestError, match="zone"):
             target.load({"Day": days}, time_zone=zone)
+
+
+def test_packed_lists_load_as_their_json_does(server: Server) -> None:
+    _run_with_pyarrow(Path(__file__).with_name("pyarrow_lists.py"), server.data)

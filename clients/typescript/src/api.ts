@@ -1623,7 +1623,7 @@ export interface LoadForm {
     rows?: string[];
     /** The directories of exports, whose files have names such as `DIRECTORY/manifest.json` */
     export?: string[];
-    /** The names of files whose lines are batches of up to 4,096 rows: {@code {"type": "Item", "rows": 2, "columns": {"name": ["a", null]}}}. A column is a list, or packed as in the result of a query. Relationships have `edge` in place of `type`, and in `from` and `to` a list with a column for each part of the key. */
+    /** The names of files whose lines are batches of up to 4,096 rows: {@code {"type": "Item", "rows": 2, "columns": {"name": ["a", null]}}}. A column is a list, or packed as in the result of a query. Lists of numbers are packed as `{"type": "float32", "lengths": "…", "data": "…"}`, also `float64` or `int64`, with a 32-bit length for each row, which is -1 for a null. Relationships have `edge` in place of `type`, and in `from` and `to` a list with a column for each part of the key. */
     columns?: string[];
     /** In an open graph, such as `Customer=mail`: the property that identifies the nodes of a label, or parallel relationships of a type. A label that is no word needs backticks. */
     by?: string[];

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 import re
 import sys
 from array import array
@@ -17,6 +18,10 @@ from .values import decode, encode
 _EPOCH = datetime(1970, 1, 1)
 _OFFSET = re.compile(r"(?:UTC|GMT|UT)?([+-]\d\d:\d\d(?::\d\d)?)")
 PLAIN = frozenset({type(None), bool, int, str})
+
+#: The types of packed lists, by the type code of an ``array``.
+_LIST_TYPES = {"f": "float32", "d": "float64", "q": "int64"}
+_NUMPY_CODES = {"<f4": "f", "<f8": "d", "<i8": "q"}
 
 
 class Packed:
@@ -146,6 +151,46 @@ def column_json(column: Column) -> Any:
     if column.zone:
         json["zone"] = column.zone
     return json
+
+
+def lists_json(column: Column) -> dict[str, str] | None:
+    """Lists of finite numbers of one type, packed for a load. ``None`` for any other column."""
+    # One row can be shorter as JSON, and the server limits the length of a line.
+    if isinstance(column, Packed) or len(column) < 2 or sys.byteorder == "big":
+        return None
+    lengths, lists = array("i"), []
+    for cell in column:
+        if cell is None:
+            lengths.append(-1)
+        elif (numbers := _numbers(cell)) is None:
+            return None
+        else:
+            lengths.append(len(numbers))
+            lists.append(numbers)
+    codes = {each.typecode for each in lists if each}
+    if len(codes) != 1 or not math.isfinite(sum(map(sum, lists))):
+        return None
+    return {
+        "type": _LIST_TYPES[codes.pop()],
+        "lengths": b2a_base64(lengths, newline=False).decode(),
+        "data": b2a_base64(b"".join(lists), newline=False).decode(),
+    }
+
+
+def _numbers(cell: Any) -> array[Any] | None:
+    """A list or an array, if it has only floats or only integers of 64 bits."""
+    if isinstance(cell, array):
+        return cell if cell.typecode in _LIST_TYPES else None
+    if type(cell).__name__ == "ndarray" and cell.ndim == 1 and cell.dtype.kind in "iuf":
+        if code := _NUMPY_CODES.get(cell.dtype.str):
+            return array(code, cell.tobytes())
+        cell = cell.tolist()
+    if not isinstance(cell, (list, tuple)) or (kinds := set(map(type, cell))) - {int, float}:
+        return None
+    try:
+        return None if len(kinds) > 1 else array("q" if int in kinds else "d", cell)
+    except OverflowError:
+        return None
 
 
 def rows_json(table: Mapping[str, Column]) -> Any:

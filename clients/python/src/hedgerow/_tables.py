@@ -8,11 +8,22 @@ from array import array
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from datetime import date, datetime, time, timedelta, timezone
 from decimal import Decimal
-from itertools import groupby
+from itertools import accumulate, groupby
 from typing import IO, Any
 from uuid import UUID
 
-from ._columns import PLAIN, Column, Packed, Table, column_json, joined, length, rows_json, values
+from ._columns import (
+    PLAIN,
+    Column,
+    Packed,
+    Table,
+    column_json,
+    joined,
+    length,
+    lists_json,
+    rows_json,
+    values,
+)
 from ._frames import Frame, library
 from .errors import InvalidRequestError
 from .values import Duration, Node, encode, encode_bytes, is_missing, plain
@@ -178,10 +189,33 @@ def _arrow(column: Any) -> Column:
                 fix="round them, or cast them to strings",
             ) from error
     else:
-        return list(column.to_pylist())
+        return _arrow_lists(column) or list(column.to_pylist())
     nulls = bytes(column.is_null().to_pylist()) if column.null_count else b""
     data = column.buffers()[1].slice(8 * column.offset, 8 * len(column)).to_pybytes()
     return Packed(type, data, nulls, zone)
+
+
+def _arrow_lists(column: Any) -> list[array[Any] | None] | None:
+    """Lists of numbers without an object for each number. ``None`` for any other column."""
+    pa = library("pyarrow")
+    if not isinstance(column, (pa.ListArray, pa.LargeListArray, pa.FixedSizeListArray)):
+        return None
+    if isinstance(column, pa.MapArray) or (flat := column.flatten()).null_count or not len(flat):
+        return None
+    if pa.types.is_integer(flat.type) and flat.type != pa.uint64():
+        code, flat = "q", flat.cast(pa.int64())
+    elif pa.types.is_floating(flat.type):
+        code = "d" if flat.type == pa.float64() else "f"
+        flat = flat if code == "d" else flat.cast(pa.float32())
+    else:
+        return None
+    data, width = flat.buffers()[1], flat.type.byte_width
+    lengths = column.value_lengths().to_pylist()
+    starts = accumulate((each or 0 for each in lengths), initial=flat.offset)
+    return [
+        None if size is None else array(code, data.slice(width * at, width * size).to_pybytes())
+        for at, size in zip(starts, lengths, strict=False)
+    ]
 
 
 def write_load(
@@ -250,7 +284,10 @@ def _write_columns(
                 batch = {
                     kind: name,
                     "rows": rows.stop - first,
-                    "columns": {each: to_json(column[rows]) for each, column in table.items()},
+                    "columns": {
+                        each: lists_json(column[rows]) or to_json(column[rows])
+                        for each, column in table.items()
+                    },
                     **{end: [to_json(part[rows]) for part in key] for end, key in keys.items()},
                 }
             except TypeError as error:
@@ -268,9 +305,10 @@ def _write_columns(
 
 def _key_columns(name: str, end: Column) -> list[Column]:
     """A column for each part of a key."""
-    if isinstance(end, Packed) or not any(isinstance(each, (list, tuple)) for each in end):
+    lists = (list, tuple, array)
+    if isinstance(end, Packed) or not any(isinstance(each, lists) for each in end):
         return [end]
-    if len({len(each) if isinstance(each, (list, tuple)) else -1 for each in end}) > 1:
+    if len({len(each) if isinstance(each, lists) else -1 for each in end}) > 1:
         raise InvalidRequestError(
             f"The end keys of the relationships {name} must all have the same length",
             code="invalid_request",

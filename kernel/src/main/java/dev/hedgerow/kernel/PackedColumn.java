@@ -228,7 +228,12 @@ public final class PackedColumn {
         }
     }
 
-    private static byte[] bytes(Map<?, ?> json, String name, long length) {
+    /**
+     * Decodes a member that must have this many bytes in base64.
+     *
+     * @throws IllegalArgumentException with what is wrong
+     */
+    public static byte[] bytes(Map<?, ?> json, String name, long length) {
         if (json.get(name) instanceof String text) {
             byte[] bytes = Base64.getDecoder().decode(text);
             if (bytes.length == length) {

@@ -281,8 +281,11 @@ public interface RowEndpoints {
      *     DIRECTORY/manifest.json}
      * @param columns the names of files whose lines are batches of up to 4,096 rows: {@code
      *     {"type": "Item", "rows": 2, "columns": {"name": ["a", null]}}}. A column is a list, or
-     *     packed as in the result of a query. Relationships have {@code edge} in place of {@code
-     *     type}, and in {@code from} and {@code to} a list with a column for each part of the key.
+     *     packed as in the result of a query. Lists of numbers are packed as {@code {"type":
+     *     "float32", "lengths": "…", "data": "…"}}, also {@code float64} or {@code int64}, with a
+     *     32-bit length for each row, which is -1 for a null. Relationships have {@code edge} in
+     *     place of {@code type}, and in {@code from} and {@code to} a list with a column for each
+     *     part of the key.
      * @param by in an open graph, such as {@code Customer=mail}: the property that identifies the
      *     nodes of a label, or parallel relationships of a type. A label that is no word needs
      *     backticks.

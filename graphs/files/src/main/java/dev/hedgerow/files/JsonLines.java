@@ -31,9 +31,10 @@ public final class JsonLines {
 
     /**
      * Reads a stream whose lines are batches of at most {@link RowBatch#ROWS} rows: {@code {"type":
-     * "Item", "rows": 2, "columns": {"name": ["a", null]}}}. A column is a list of raw values, or a
-     * {@link dev.hedgerow.kernel.PackedColumn}. Relationships have {@code edge} in place of {@code
-     * type}, and in {@code from} and {@code to} a list with a column for each part of the key.
+     * "Item", "rows": 2, "columns": {"name": ["a", null]}}}. A column is a list of raw values, a
+     * {@link dev.hedgerow.kernel.PackedColumn}, or {@code text.PackedLists}. Relationships have
+     * {@code edge} in place of {@code type}, and in {@code from} and {@code to} a list with a
+     * column for each part of the key.
      */
     public static RowSource ofColumns(
             InputStream stream, String name, OptionalLong bytesTotal, Times times) {

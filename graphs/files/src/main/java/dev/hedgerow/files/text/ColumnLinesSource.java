@@ -118,16 +118,19 @@ public final class ColumnLinesSource extends BatchSource implements StreamSource
 
     private RawVector vector(String name, @Nullable Object json, int rows) {
         var vector = RawVector.withRoom(name, rows, 0);
-        if (json instanceof List<?> values && values.size() == rows) {
-            values.forEach(vector::add);
-        } else if (json instanceof Map<?, ?> members) {
-            var packed = PackedColumn.parse(members, rows);
-            for (int row = 0; row < rows; row++) {
-                add(packed, row, vector);
+        switch (json) {
+            case List<?> values when values.size() == rows -> values.forEach(vector::add);
+            case Map<?, ?> lists when lists.containsKey(PackedLists.LENGTHS) ->
+                    PackedLists.read(lists, rows, vector);
+            case Map<?, ?> members -> {
+                var packed = PackedColumn.parse(members, rows);
+                for (int row = 0; row < rows; row++) {
+                    add(packed, row, vector);
+                }
             }
-        } else {
-            throw new IllegalArgumentException(
-                    "the column '%.100s' must have %d values".formatted(name, rows));
+            case null, default ->
+                    throw new IllegalArgumentException(
+                            "the column '%.100s' must have %d values".formatted(name, rows));
         }
         return vector;
     }
