@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import gc
 import itertools
 import os
 import subprocess
@@ -158,6 +159,53 @@ def test_attribute_with_mixed_types_gets_one_type(db: hedgerow.Client, tmp_path:
     assert {type(weight) for *_, weight in graph.edges(data="w")} == {float}
     values = "MATCH (a)-[r]->() RETURN a.v, r.w ORDER BY r.w"
     assert repr(second.query(values).rows) == repr(first.query(values).rows)
+
+
+def test_each_attribute_of_networkx_gets_one_type_of_scalar(db: hedgerow.Client) -> None:
+    graph = new(db)
+    graph.query(
+        """CREATE (a {k: 1, day: date('2024-02-29'), n: 1, mix: true, text: $text, same: 1}),
+        (b {k: 2, day: date('2024-02-29'), n: 2.5, mix: 'x', text: 'plain', same: 2}),
+        ({k: 3, day: date('1999-01-01'), `é"`: [1, 2]}), ({k: 4}), (a)-[:R {key: 7}]->(b)""",
+        {"text": "a\x01b"},
+    )
+
+    found = graph.to_networkx("k")
+
+    leap = '"day": {"$date": "2024-02-29"}'
+    for _, data in found.nodes(data=True):
+        del data["hedgerow_id"], data["k"]
+        assert data.pop("hedgerow_labels") == "[]"
+    exact = {name: data.pop("hedgerow_exact") for name, data in found.nodes(data=True)}
+    assert dict(found.nodes(data=True)) == {
+        1: {"day": "2024-02-29", "n": 1.0, "mix": "True", "text": "a b", "same": 1},
+        2: {"day": "2024-02-29", "n": 2.5, "mix": "x", "text": "plain", "same": 2},
+        3: {"day": "1999-01-01", 'é"': "[1, 2]"},
+        4: {},
+    }
+    assert exact == {
+        1: f'{{{leap}, "mix": true, "n": 1, "text": "a\\u0001b", "hedgerow_labels": []}}',
+        2: f'{{{leap}, "hedgerow_labels": []}}',
+        3: '{"day": {"$date": "1999-01-01"}, "\\u00e9\\"": [1, 2], "hedgerow_labels": []}',
+        4: '{"hedgerow_labels": []}',
+    }
+    [(source, target, id, data)] = found.edges(keys=True, data=True)
+    assert (source, target, data) == (1, 2, {"key": 7, "hedgerow_type": "R", "hedgerow_id": id})
+
+
+def test_conversion_to_networkx_restores_the_garbage_collector(db: hedgerow.Client) -> None:
+    graph = new(db)
+    graph.query("CREATE ()")
+    with pytest.raises(hedgerow.InvalidRequestError):
+        graph.to_networkx("missing")
+    assert gc.isenabled()
+
+    gc.disable()
+    try:
+        graph.to_networkx()
+        assert not gc.isenabled()
+    finally:
+        gc.enable()
 
 
 def test_distances_equal_those_of_networkx(db: hedgerow.Client) -> None:

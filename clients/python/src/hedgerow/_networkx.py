@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
+import gc
 import hashlib
 import json
 import re
 import uuid
 from collections import defaultdict
 from collections.abc import Hashable, Iterable, Iterator, Mapping
-from datetime import timedelta
+from contextlib import contextmanager
+from datetime import date, timedelta
 from decimal import Decimal
 from typing import TYPE_CHECKING, Any
 
@@ -32,7 +34,8 @@ _NOT_XML = re.compile("[\x00-\x08\x0b-\x1f\ufffe\uffff]")
 def entities(values: Iterable[Any]) -> Iterator[Node | Relationship]:
     """The nodes and edges in values, at any depth."""
     for value in values:
-        if isinstance(value, (Node, Relationship)):
+        # isinstance is slow for a Mapping.
+        if type(value) is Node or type(value) is Relationship:
             yield value
         elif isinstance(value, Path):
             yield from value.nodes
@@ -53,37 +56,57 @@ def ends(edge: Relationship) -> tuple[Hashable, Hashable]:
     return edge.source, edge.target
 
 
-def to_networkx(rows: Iterable[Any], key: str | None, scalars: bool) -> networkx.MultiDiGraph:
+@contextmanager
+def without_collections() -> Iterator[None]:
+    """Pauses the garbage collector, which would search a growing graph again and again."""
+    was_enabled = gc.isenabled()
+    gc.disable()
+    try:
+        yield
+    finally:
+        if was_enabled:
+            gc.enable()
+
+
+@without_collections()
+def to_networkx(cells: Iterable[Any], key: str | None, scalars: bool) -> networkx.MultiDiGraph:
     graph = library("networkx").MultiDiGraph()
-    found = list(entities(rows))
+    found = list(entities(cells))
     names: dict[Hashable, Hashable] = {}
+    nodes: dict[Hashable, dict[str, Any]] = {}
     for node in found:
-        if isinstance(node, Node) and identity(node) not in names:
-            name = identity(node) if key is None else node.get(key)
+        if type(node) is Node and (own_name := identity(node)) not in names:
+            name = own_name if key is None else node.properties.get(key)
             name = tuple(name) if isinstance(name, list) else name
-            if name is None or not isinstance(name, Hashable) or name in graph:
+            if name is None or not isinstance(name, Hashable) or name in nodes:
                 raise InvalidRequestError(
                     f"The property {key!r} does not identify the node {node}",
                     code="invalid_request",
                     fix="pass a unique property as key, or omit key",
                 )
-            names[identity(node)] = name
+            names[own_name] = name
             labels = list(node.labels) if node.open else [node.type]
             own: dict[str, Any] = {LABELS: labels[0] if len(labels) == 1 else labels}
             own[ID if node.open else KEY] = node.key
-            graph.add_nodes_from([(name, node.properties | own)])
+            nodes[name] = node.properties | own
+    graph.add_nodes_from(nodes.items())
     for edge in found:
-        if isinstance(edge, Relationship):
-            source, target = (names.get(each, each) for each in ends(edge))
+        if type(edge) is Relationship:
+            source, target = ends(edge)
+            source, target = names.get(source, source), names.get(target, target)
             for end in (source, target):
-                if end not in graph:
+                if end not in nodes:
                     only = {LABELS: end[0], KEY: end[1]} if isinstance(end, tuple) else {ID: end}
-                    graph.add_nodes_from([(end, only)])
-            own = {TYPE: edge.type} | ({} if edge.ends else {ID: edge.id})
-            graph.add_edges_from([(source, target, edge.id, edge.properties | own)])
+                    graph.add_node(end, **nodes.setdefault(end, only))
+            # add_edges_from takes several times as long.
+            data = graph.get_edge_data(source, target, graph.add_edge(source, target, edge.id))
+            data |= edge.properties
+            data[TYPE] = edge.type
+            if not edge.ends:
+                data[ID] = edge.id
     if scalars:
         _flatten([data for _, data in graph.nodes(data=True)])
-        _flatten([data for *_, data in graph.edges(data=True)])
+        _flatten([data for _, _, data in graph.edges(data=True)])
     return graph
 
 
@@ -100,20 +123,47 @@ def _scalar(value: Any) -> Any:
 
 
 def _flatten(rows: list[dict[str, Any]]) -> None:
-    """Leaves scalars, and in one more attribute the values that they stand for.
+    """Leaves scalars, and in one more attribute the values that they stand for."""
+    columns: dict[str, list[Any]] = defaultdict(list)
+    for row in rows:
+        for name, value in row.items():
+            columns[name].append(value)
+    flats = {name: _flat(name, each) for name, each in columns.items() if not _is_flat(each)}
+    for row in rows if flats else ():
+        members = []
+        for name in row:
+            if name in flats:
+                row[name], member = next(flats[name])
+                if member:
+                    members.append(member)
+        if members:
+            row[EXACT] = f"{{{', '.join(members)}}}"
+
+
+def _is_flat(column: list[Any]) -> bool:
+    kinds = set(map(type, column))
+    if kinds == {str}:
+        return not _NOT_XML.search("".join(column))
+    return kinds in ({int}, {float}, {bool})
+
+
+def _flat(name: str, column: list[Any]) -> Iterator[tuple[Any, str]]:
+    """For each value its scalar, and if that differs, the value as a member of a JSON object.
 
     GEXF has one type for each attribute, so mixed numbers become floats, and other mixes strings.
     """
-    flats = [{name: _scalar(value) for name, value in row.items()} for row in rows]
-    types: dict[str, set[type]] = defaultdict(set)
-    for flat in flats:
-        for name, value in flat.items():
-            types[name].add(type(value))
-    common = {k: float if v == {int, float} else str for k, v in types.items() if len(v) > 1}
-    for row, flat in zip(rows, flats, strict=True):
-        flat |= {name: common[name](flat[name]) for name in common.keys() & flat.keys()}
-        exact = {k: encode(v) for k, v in row.items() if flat[k] is not v}
-        row |= flat | {EXACT: json.dumps(exact)} if exact else flat
+    # Dates repeat. Equal values of other types can differ in their text, as 1.0 and 1.00 do.
+    are_dates = set(map(type, column)) == {date}
+    values = list(set(column)) if are_dates else column
+    scalars = list(map(_scalar, values))
+    if len(kinds := set(map(type, scalars))) > 1:
+        scalars = list(map(float if kinds == {int, float} else str, scalars))
+    prefix = f"{json.dumps(name)}: "
+    pairs = (
+        (scalar, "" if scalar is value else prefix + json.dumps(encode(value)))
+        for scalar, value in zip(scalars, values, strict=True)
+    )
+    return map(dict(zip(values, pairs, strict=True)).__getitem__, column) if are_dates else pairs
 
 
 def _stands_for(value: Any, exact: Any) -> bool:

@@ -15,6 +15,7 @@ from ._graph_history import HistoryMethods
 from ._graph_merges import MergeMethods
 from ._graph_queries import QueryMethods
 from ._json import build
+from ._networkx import without_collections
 from ._schemas import schema_text
 from ._transport import Call, Transport, download, new_key, unpack
 from .automation import Schedules
@@ -210,7 +211,8 @@ class Graph(QueryMethods, HistoryMethods, MergeMethods):
     ) -> networkx.MultiDiGraph:
         """All nodes and relationships of a view. See :meth:`Result.to_networkx`."""
         cypher = "MATCH (x) RETURN x UNION ALL MATCH ()-[x]->() RETURN x"
-        return self.query(cypher, at=at).to_networkx(key, scalars=scalars)
+        with without_collections():
+            return self.query(cypher, at=at).to_networkx(key, scalars=scalars)
 
     @contextmanager
     def branch(

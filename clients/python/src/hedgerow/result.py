@@ -7,6 +7,7 @@ import sys
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from functools import cached_property, lru_cache
+from itertools import chain
 from operator import itemgetter
 from types import TracebackType
 from typing import TYPE_CHECKING, Any, overload
@@ -182,7 +183,7 @@ class Result(Sequence[Row]):
 
         Attributes are the properties, and ``hedgerow_labels`` of a node or ``hedgerow_type`` of a
         relationship. ``hedgerow_id`` or ``hedgerow_key`` identifies it for
-        :meth:`Graph.load_networkx`.
+        :meth:`Graph.load_networkx`. Python's collection of reference cycles pauses meanwhile.
 
         Args:
             key: The property that names a node. Without it, and for the end of a relationship
@@ -193,7 +194,8 @@ class Result(Sequence[Row]):
         Raises:
             InvalidRequestError: A node lacks ``key``, or two have the same value.
         """
-        return _networkx.to_networkx(self.rows, key, scalars)
+        cells = chain.from_iterable(zip(*map(values, self._data), strict=True))
+        return _networkx.to_networkx(cells, key, scalars)
 
     def _feet(self) -> list[str]:
         rows = f"{len(self):,} and more rows" if self.truncated else count_text(len(self), "row")

@@ -18,6 +18,7 @@ from ._display import cut, one_line
 
 _END_MAX = 40
 _PATH_MAX = 300
+_NESTED = frozenset({dict, list})
 
 
 class _Entity(Mapping[str, Any]):
@@ -248,12 +249,17 @@ def parse_datetime(text: str) -> datetime:
 
 
 def _key(json: Any) -> Any:
+    if type(json) is str:
+        return json
     value = decode(json)
     return tuple(value) if isinstance(value, list) else value
 
 
 def _properties(json: Mapping[str, Any]) -> dict[str, Any]:
-    return {name: decode(value) for name, value in json["properties"].items()}
+    return {
+        name: decode(value) if type(value) in _NESTED else value
+        for name, value in json["properties"].items()
+    }
 
 
 def _path(json: Mapping[str, Any]) -> Path:
