@@ -14,7 +14,9 @@ public final class SpreadsheetCells {
     private SpreadsheetCells() {}
 
     public static String escaped(String text) {
-        return FORMULA.matcher(text).lookingAt() ? "'" + text : text;
+        // Most cells begin with a letter or a digit, and need no matcher.
+        boolean isPlain = text.isEmpty() || Character.isLetterOrDigit(text.charAt(0));
+        return !isPlain && FORMULA.matcher(text).lookingAt() ? "'" + text : text;
     }
 
     /** The reverse of {@link #escaped}, only for files that it has written. */

@@ -1,33 +1,44 @@
 package dev.hedgerow.client;
 
 import dev.hedgerow.api.Endpoint;
+import dev.hedgerow.api.Problem;
 import dev.hedgerow.api.QueryResult;
 import dev.hedgerow.client.http.Json;
 import dev.hedgerow.client.http.ResponseLines;
 import dev.hedgerow.client.http.Transport;
 import dev.hedgerow.kernel.Failure;
+import java.io.InputStream;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
-import tools.jackson.core.type.TypeReference;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
 
 /** The rows of a query, read while the server computes them. Not thread-safe. */
 public final class QueryRows implements AutoCloseable {
-    private static final TypeReference<List<@Nullable Object>> ROW = new TypeReference<>() {};
+    private static final String WHAT = "The result";
 
-    private final ResponseLines lines;
+    /** One parser reads all lines, because creating one costs more than parsing a row. */
+    private final JsonParser parser;
+
     private final QueryResult.Header header;
     private Optional<QueryResult.Summary> summary = Optional.empty();
 
-    private QueryRows(ResponseLines lines) {
-        this.lines = lines;
-        this.header = read(next(), FirstLine.class).header();
+    QueryRows(InputStream lines) {
+        try {
+            parser = Json.MAPPER.createParser(lines);
+            parser.nextToken();
+            header = objectLine().header().orElseThrow(QueryRows::cutOff);
+        } catch (JacksonException e) {
+            throw ResponseLines.incomplete(WHAT, e);
+        }
     }
 
     static <Q> QueryRows open(Transport transport, Endpoint<Q, QueryResult> endpoint, Q query) {
         var request = transport.request(endpoint, query).header("Accept", Endpoint.LINES);
-        return new QueryRows(new ResponseLines("The result", transport.stream(request)));
+        return new QueryRows(transport.stream(request).body());
     }
 
     /**
@@ -45,17 +56,20 @@ public final class QueryRows implements AutoCloseable {
         return result;
     }
 
-    private String next() {
-        return lines.next()
-                .orElseThrow(() -> lines.incomplete(new IllegalStateException("no summary")));
+    /** Reads a line that is no row. Fails if the server could not continue. */
+    private ObjectLine objectLine() {
+        if (!parser.isExpectedStartObjectToken()) {
+            throw cutOff();
+        }
+        ObjectLine line = parser.readValueAs(ObjectLine.class);
+        if (line.problem().isPresent()) {
+            throw ClientException.of(200, line.problem().get());
+        }
+        return line;
     }
 
-    private <T> T read(String line, Class<T> type) {
-        try {
-            return Json.MAPPER.readValue(line, type);
-        } catch (JacksonException e) {
-            throw lines.incomplete(e);
-        }
+    private static ClientException cutOff() {
+        return ResponseLines.incomplete(WHAT, new IllegalStateException("no summary"));
     }
 
     /** The commit and the columns. */
@@ -68,16 +82,28 @@ public final class QueryRows implements AutoCloseable {
         if (summary.isPresent()) {
             return Optional.empty();
         }
-        String line = next();
-        if (line.startsWith("{")) {
-            summary = Optional.of(read(line, LastLine.class).summary());
-            return Optional.empty();
-        }
         try {
-            return Optional.of(Json.MAPPER.readValue(line, ROW));
+            if (parser.nextToken() != JsonToken.START_ARRAY) {
+                summary = Optional.of(objectLine().summary().orElseThrow(QueryRows::cutOff));
+                return Optional.empty();
+            }
+            var row = new ArrayList<@Nullable Object>(header.columns().size());
+            while (parser.nextToken() != JsonToken.END_ARRAY) {
+                row.add(cell());
+            }
+            return Optional.of(row);
         } catch (JacksonException e) {
-            throw lines.incomplete(e);
+            throw ResponseLines.incomplete(WHAT, e);
         }
+    }
+
+    private @Nullable Object cell() {
+        return switch (parser.currentToken()) {
+            case VALUE_NULL -> null;
+            case VALUE_STRING -> parser.getString();
+            case VALUE_NUMBER_INT -> parser.getNumberValue();
+            default -> parser.readValueAs(Object.class);
+        };
     }
 
     /** The end of the result; empty before the last row was read. */
@@ -87,10 +113,15 @@ public final class QueryRows implements AutoCloseable {
 
     @Override
     public void close() {
-        lines.close();
+        try {
+            parser.close();
+        } catch (JacksonException e) {
+            throw ResponseLines.incomplete(WHAT, e);
+        }
     }
 
-    private record FirstLine(QueryResult.Header header) {}
-
-    private record LastLine(QueryResult.Summary summary) {}
+    private record ObjectLine(
+            Optional<QueryResult.Header> header,
+            Optional<QueryResult.Summary> summary,
+            Optional<Problem> problem) {}
 }

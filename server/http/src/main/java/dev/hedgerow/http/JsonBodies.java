@@ -16,7 +16,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.StreamReadFeature;
 import tools.jackson.core.StreamWriteFeature;
@@ -164,17 +166,34 @@ final class JsonBodies {
         return length > 64 << 10 ? 2 * length : 0;
     }
 
-    /** Jackson wraps the failures of the stream, and of values that are computed on demand. */
     void write(OutputStream out, Object value) {
         try {
             mapper.writeValue(out, value);
         } catch (JacksonException e) {
-            switch (e.getCause()) {
-                case IOException disconnected -> throw new ClientDisconnected(disconnected);
-                case HedgerowException failure -> throw failure;
-                case null, default -> throw e;
-            }
+            throw unwrapped(e);
         }
+    }
+
+    /** Writes a line for each value, with one generator. A value that fails stays incomplete. */
+    void writeLines(OutputStream out, Stream<?> values) {
+        try (JsonGenerator generator =
+                mapper.writer()
+                        .withRootValueSeparator("")
+                        .without(StreamWriteFeature.AUTO_CLOSE_CONTENT)
+                        .createGenerator(out)) {
+            values.forEachOrdered(value -> generator.writePOJO(value).writeRaw('\n'));
+        } catch (JacksonException e) {
+            throw unwrapped(e);
+        }
+    }
+
+    /** Jackson wraps the failures of the stream, and of values that are computed on demand. */
+    private static RuntimeException unwrapped(JacksonException e) {
+        return switch (e.getCause()) {
+            case IOException disconnected -> new ClientDisconnected(disconnected);
+            case HedgerowException failure -> failure;
+            case null, default -> e;
+        };
     }
 
     private static HedgerowException refused(String place, String problem, String fix) {

@@ -14,6 +14,7 @@ import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -272,6 +273,11 @@ final class ReplyWriter {
         public void line(Object value) {
             value(value);
             bytes(END);
+        }
+
+        @Override
+        public void lines(Stream<?> values) {
+            json.writeLines(out, values);
         }
 
         @Override

@@ -12,7 +12,6 @@ import dev.hedgerow.kernel.SpreadsheetCells;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -78,8 +77,11 @@ public final class RowPrinter {
                         .build(new PrintWriter(terminal.out(), false, StandardCharsets.UTF_8))) {
             writer.writeRecord(names.stream().map(name -> field(name, escape)).toList());
             for (var row = rows.row(); row.isPresent(); row = rows.row()) {
-                var fields = new ArrayList<@Nullable String>();
-                row.get().forEach(value -> fields.add(field(value, escape)));
+                List<@Nullable Object> values = row.get();
+                var fields = new @Nullable String[values.size()];
+                for (int i = 0; i < fields.length; i++) {
+                    fields[i] = field(values.get(i), escape);
+                }
                 writer.writeRecord(fields);
                 check(++count);
             }
@@ -112,15 +114,14 @@ public final class RowPrinter {
      * gets the characters of a string, and only a terminal does not.
      */
     private @Nullable String field(@Nullable Object value, UnaryOperator<String> escape) {
-        return switch (value) {
-            case null -> null;
-            case List<?> _, Map<?, ?> _ -> TextFormat.plain(JSON.writeValueAsString(value));
-            default ->
-                    escape.apply(
-                            terminal.live()
-                                    ? TextFormat.plain(value.toString())
-                                    : value.toString());
-        };
+        if (value == null) {
+            return null;
+        }
+        if (value instanceof List || value instanceof Map) {
+            return TextFormat.plain(JSON.writeValueAsString(value));
+        }
+        return escape.apply(
+                terminal.live() ? TextFormat.plain(value.toString()) : value.toString());
     }
 
     private long markdown(QueryRows rows, List<String> names) throws IOException {

@@ -50,6 +50,11 @@ public final class ResponseLines implements AutoCloseable {
 
     /** The error of a response that ends too early. */
     public ClientException incomplete(Exception cause) {
+        return incomplete(what, cause);
+    }
+
+    /** The same for a response that is not read by line. */
+    public static ClientException incomplete(String what, Exception cause) {
         return ClientException.local(
                 Failure.UNAVAILABLE,
                 "%s is incomplete because the server's response was cut off: try again"

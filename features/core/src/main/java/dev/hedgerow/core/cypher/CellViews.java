@@ -108,9 +108,7 @@ public final class CellViews {
     /** Writes rows to a stream: a line for each, or batches of columns. */
     void write(List<List<@Nullable Object>> rows, LineSink lines) {
         if (!form.packed()) {
-            for (List<@Nullable Object> row : rows) {
-                lines.line(row(row));
-            }
+            lines.lines(rows.stream().map(this::row));
             return;
         }
         for (int first = 0; first < rows.size(); first += BATCH_ROWS) {
@@ -151,6 +149,9 @@ public final class CellViews {
     }
 
     private @Nullable Object cell(@Nullable Object cell) {
+        if (cell instanceof String) {
+            return cell;
+        }
         Object plain = plain(cell);
         if (!form.typed()) {
             return plain;

@@ -15,6 +15,7 @@ import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import tools.jackson.databind.util.RawValue;
 
 /**
@@ -131,6 +132,11 @@ final class StreamRetry implements LineSink, EventSink {
     public void line(Object value) {
         hasContent = true;
         lines.orElseThrow().line(value);
+    }
+
+    @Override
+    public void lines(Stream<?> values) {
+        lines.orElseThrow().lines(values.peek(_ -> hasContent = true));
     }
 
     @Override

@@ -19,6 +19,7 @@ import dev.hedgerow.kernel.StoppableAccount;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Admission control for every route (docs/internals/resources.md). A handler, and the writer of its
@@ -155,6 +156,11 @@ final class Admission {
         public void line(Object value) {
             turns.checkpoint();
             sink.line(value);
+        }
+
+        @Override
+        public void lines(Stream<?> values) {
+            sink.lines(values.peek(_ -> turns.checkpoint()));
         }
 
         @Override
