@@ -24,6 +24,8 @@ WORKDIR /var/lib/hedgerow
 VOLUME /var/lib/hedgerow /tmp
 # A server that listens beyond loopback needs TLS or HEDGEROW_INSECURE=true; the operator has to choose.
 ENV PATH=/opt/hedgerow/bin:$PATH HEDGEROW_DATA=/var/lib/hedgerow HEDGEROW_BIND=0.0.0.0
+# Commands keep their class archive there, and not in the home, which is the data directory.
+ENV XDG_CACHE_HOME=/tmp/cache
 EXPOSE 7420 7421 7687
 # server.json has the scheme and the port, however they were set. The check sends no token, so it need not verify the certificate.
 HEALTHCHECK --interval=10s --timeout=5s --start-period=2m \

@@ -1,3 +1,9 @@
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassFileVersion;
+import java.lang.classfile.ClassHierarchyResolver;
+import java.lang.classfile.ClassTransform;
+import java.lang.classfile.CodeTransform;
+
 private static final Path HOME = Path.of("dist/target/hedgerow");
 
 /** What builds, editors and Python leave among the sources. */
@@ -36,6 +42,8 @@ private static Map<Path, Path> sources(String version, String classPath) throws 
         String name = Path.of(entry).getFileName().toString();
         if (name.startsWith("hedgerow-")) {
             sources.put(Path.of("lib", name.replace("-" + version, "")), Path.of(entry));
+        } else if (name.startsWith("picocli-")) {
+            sources.put(Path.of("lib", name), withStackMaps(Path.of(entry)));
         } else if (name.endsWith(".jar") && !name.startsWith("jspecify-")) {
             sources.put(Path.of("lib", name), Path.of(entry));
         }
@@ -56,6 +64,37 @@ private static Map<Path, Path> sources(String version, String classPath) throws 
         }
     }
     return sources;
+}
+
+/**
+ * Copies a jar of Java 5 into the class format of Java 6. A class archive omits classes without
+ * stack maps, so every command would parse and verify them again.
+ */
+private static Path withStackMaps(Path jar) throws IOException {
+    Path copy = HOME.resolveSibling(jar.getFileName());
+    var version = ClassFileVersion.of(ClassFile.JAVA_6_VERSION, 0);
+    ClassTransform upgrade =
+            ClassTransform.transformingMethodBodies(CodeTransform.ACCEPT_ALL)
+                    .andThen((to, part) ->
+                            to.with(part instanceof ClassFileVersion ? version : part));
+    try (var loader = new URLClassLoader(new URL[] {jar.toUri().toURL()});
+            var in = new ZipFile(jar.toFile());
+            var out = new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(copy)))) {
+        ClassFile classes =
+                ClassFile.of(
+                        ClassFile.StackMapsOption.GENERATE_STACK_MAPS,
+                        ClassFile.ClassHierarchyResolverOption.of(
+                                ClassHierarchyResolver.ofResourceParsing(loader).cached()));
+        for (ZipEntry entry : in.stream().toList()) {
+            byte[] bytes = in.getInputStream(entry).readAllBytes();
+            boolean isOld =
+                    entry.getName().endsWith(".class")
+                            && classes.parse(bytes).majorVersion() < version.majorVersion();
+            out.putNextEntry(new ZipEntry(entry));
+            out.write(isOld ? classes.transformClass(classes.parse(bytes), upgrade) : bytes);
+        }
+    }
+    return copy;
 }
 
 private static boolean isLeftover(Path file) {

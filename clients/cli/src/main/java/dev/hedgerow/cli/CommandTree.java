@@ -119,7 +119,7 @@ final class CommandTree {
     }
 
     /** The object whose annotated methods implement a top-level command. */
-    private static Object holder(String name, Options options, Session session, CommandLine root) {
+    static Object holder(String name, Options options, Session session, CommandLine root) {
         return switch (name) {
             case "apply" -> new ApplyCommand(session);
             case "audit" -> new AuditCommand(session);
@@ -173,7 +173,7 @@ final class CommandTree {
     }
 
     /** The classes that contribute further subcommands to a top-level command. */
-    private static List<Object> groupsBelow(String name, Session session) {
+    static List<Object> groupsBelow(String name, Session session) {
         return switch (name) {
             case "fleet" ->
                     List.of(

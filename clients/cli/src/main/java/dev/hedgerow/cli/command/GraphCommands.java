@@ -7,7 +7,6 @@ import dev.hedgerow.api.Graph;
 import dev.hedgerow.api.History;
 import dev.hedgerow.api.OfGraph;
 import dev.hedgerow.api.Operation;
-import dev.hedgerow.api.Release.Freshness;
 import dev.hedgerow.api.Schema;
 import dev.hedgerow.api.StorageEndpoints;
 import dev.hedgerow.api.WriteResult;
@@ -127,12 +126,12 @@ public final class GraphCommands implements PlainCommand.Group {
             return listDeleted(pattern);
         }
         Graph.Page all = session.server().graphs().whole(pattern);
-        all.offline().map(GraphCommands::offline).ifPresent(session.terminal().err()::println);
+        all.offline().map(GraphTable::offline).ifPresent(session.terminal().err()::println);
         return session.answer(
                 all,
                 _ ->
                         session.table(
-                                table(all.graphs()),
+                                GraphTable.table(all.graphs()),
                                 pattern.map("No graph matches '%s'."::formatted)
                                         .orElse("There are no graphs.")));
     }
@@ -155,32 +154,11 @@ public final class GraphCommands implements PlainCommand.Group {
                 _ -> session.table(table, "There are no deleted graphs."));
     }
 
-    static Table table(List<Graph> graphs) {
-        Table table = Table.of("GRAPH", "HOLDS", "FRESHNESS", "HEAD", "CREATED");
-        for (Graph graph : graphs) {
-            table.row(
-                    graph.name(),
-                    CellFormat.totals(graph.counts()),
-                    graph.hibernated()
-                            ? "hibernated"
-                            : graph.freshness().map(GraphCommands::freshness).orElse(""),
-                    graph.commit(),
-                    TextFormat.moment(graph.createdAt()));
-        }
-        return table;
-    }
-
-    static String freshness(Freshness freshness) {
-        return freshness.commits() == 0
-                ? freshness.state()
-                : "behind by " + TextFormat.plural(freshness.commits(), "commit");
-    }
-
     @Command(name = "show")
     int show(@Parameters(paramLabel = "GRAPH") GraphAddress graphAddress) {
         Graph graph = session.server().graph(graphAddress.graph()).show();
         if (graph.hibernated()) {
-            return session.answer(graph, _ -> session.table(table(List.of(graph)), ""));
+            return session.answer(graph, _ -> session.table(GraphTable.table(List.of(graph)), ""));
         }
         List<String> hidden =
                 session.server()
@@ -218,7 +196,7 @@ public final class GraphCommands implements PlainCommand.Group {
         table.row("schema version", Long.toString(graph.schemaVersion()));
         table.row("head", graph.branch() + " at " + graph.commit());
         table.row("holds", CellFormat.totals(graph.counts()));
-        table.row("freshness", graph.freshness().map(GraphCommands::freshness).orElse(""));
+        table.row("freshness", graph.freshness().map(GraphTable::freshness).orElse(""));
         shown.hidden().ifPresent(all -> table.row("hidden", String.join(", ", all)));
         shown.storage()
                 .ifPresent(storage -> {
@@ -416,14 +394,5 @@ public final class GraphCommands implements PlainCommand.Group {
                         session.print(
                                 "Deleted graph %s; 'graph undelete' brings it back within seven days"
                                         .formatted(name)));
-    }
-
-    static String offline(List<Graph.Offline> graphs) {
-        return "%s offline: no answer from the cells %s"
-                .formatted(
-                        TextFormat.plural(graphs.size(), "graph"),
-                        String.join(
-                                ", ",
-                                graphs.stream().map(Graph.Offline::cell).distinct().toList()));
     }
 }

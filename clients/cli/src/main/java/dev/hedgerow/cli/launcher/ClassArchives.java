@@ -27,6 +27,7 @@ final class ClassArchives {
     private final File home;
     private final File lib;
     private final boolean isOfWheels;
+    private final Map<String, String> environment;
 
     /** Where the installation keeps what it derives from its jars; null if it can write nowhere. */
     private final @Nullable File folder;
@@ -39,11 +40,11 @@ final class ClassArchives {
 
     ClassArchives(File home, Map<String, String> environment) {
         this.home = home;
+        this.environment = environment;
         lib = new File(home, "lib");
         isOfWheels = new File(home, "__init__.py").isFile();
         // The removal of wheels would leave files in their own folder behind.
-        File derived = isOfWheels ? inCacheOfUser(home, environment) : lib;
-        folder = derived != null && derived.canWrite() ? derived : null;
+        folder = isOfWheels ? inCacheOfUser(home, environment) : lib.canWrite() ? lib : null;
         for (String name : names(lib)) {
             if (name.endsWith(".jar")) {
                 boolean isOptional =
@@ -78,7 +79,7 @@ final class ClassArchives {
                 }
             }
         }
-        return own;
+        return own.canWrite() ? own : null;
     }
 
     String allJars() {
@@ -100,15 +101,33 @@ final class ClassArchives {
         return String.join(File.pathSeparator, paths);
     }
 
+    String classPathOfClient(Command command) {
+        if (!command.isClientOnly()) {
+            return allJars();
+        }
+        var paths = new ArrayList<String>();
+        for (File jar : jars) {
+            if (ClientOnly.needs(jar.getName())) {
+                paths.add(jar.getPath());
+            }
+        }
+        return String.join(File.pathSeparator, paths);
+    }
+
     List<String> forServer(Command command) throws IOException {
         var cache = new File(home, "cache/server.aot");
         return isOfWheels && matches(cache)
                 ? List.of("-XX:AOTCache=" + cache)
-                : archive("server-", 26_000, command);
+                : archive(folder, "server-", 26_000, command);
     }
 
+    /** An archive fits one class path. Under a read-only installation, the user keeps it. */
     List<String> forClient(Command command) throws IOException {
-        return archive("cli-", 9_000, command);
+        return archive(
+                folder != null ? folder : inCacheOfUser(home, environment),
+                command.isClientOnly() ? "client-" : "cli-",
+                9_000,
+                command);
     }
 
     /**
@@ -150,7 +169,8 @@ final class ClassArchives {
      * name of an archive tells installations apart. It has the classes of the run that writes it.
      * One from a run that ended early is small, and is written again.
      */
-    private List<String> archive(String prefix, long kilobytesMin, Command command)
+    private List<String> archive(
+            @Nullable File folder, String prefix, long kilobytesMin, Command command)
             throws IOException {
         // While it records, the JVM opens every jar for every class, which is too slow on Windows.
         if (folder == null || Launcher.IS_WINDOWS) {

@@ -62,6 +62,11 @@ record Command(List<String> words) {
                 && !has("--help");
     }
 
+    /** Whether it is one of {@link ClientOnly}. */
+    boolean isClientOnly() {
+        return !words.isEmpty() && ClientOnly.COMMANDS.contains(words.getFirst());
+    }
+
     /** Whether it only prints a fixed text. */
     boolean isHelp() {
         return words.isEmpty()

@@ -107,7 +107,11 @@ final class Launcher {
             }
         }
         add("-Dfile.encoding=UTF-8", "-Dstdout.encoding=UTF-8", "-Dstderr.encoding=UTF-8");
-        add("--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow");
+        if (!command.isClientOnly()) {
+            // With this option, the JVM cannot use its archived graph of modules.
+            add("--enable-native-access=ALL-UNNAMED");
+        }
+        add("--sun-misc-unsafe-memory-access=allow");
         add("-XX:-UsePerfData", "-Xlog:disable");
         if (IS_WINDOWS) {
             // Schemas, exports and answers have the same bytes on every system.
@@ -195,7 +199,17 @@ final class Launcher {
         line.addAll(archives.forClient(command));
         add("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
         add("-Xmx" + Math.max(defaultHeap(SMALL_HEAP_MEGABYTES), heap) + "m");
-        addMain(archives.allJars(), "dev.hedgerow.cli.Main", 0);
+        // At another address than its own, the JVM would rewrite every page of an archive.
+        add("-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0");
+        // Picocli would load the classes of JDBC, and search all jars for Groovy.
+        add("-Dpicocli.converters.excludes=java.sql.*", "-Dpicocli.disable.closures=true");
+        if (command.isClientOnly()) {
+            // Jackson's date format would load all locales.
+            add("-Djava.locale.providers=SPI");
+            // Each buffer of a large result passes between two threads.
+            add("-Djdk.httpclient.bufsize=262144");
+        }
+        addMain(archives.classPathOfClient(command), "dev.hedgerow.cli.Main", 0);
     }
 
     private void addMain(String classPath, String main, int firstWord) {
