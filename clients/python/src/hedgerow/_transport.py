@@ -446,16 +446,16 @@ def unpack(transport: Transport, call: Call, folder: str | os.PathLike[str]) -> 
 
 def json_lines(response: Response) -> Iterator[Any]:
     """The values of a response with one JSON value a line. Fails if the last line is incomplete."""
-    begun = b""
+    begun: list[bytes] = []
     for chunk in response.chunks():
         complete, end, rest = chunk.rpartition(b"\n")
-        if not end:
-            begun += chunk
-            continue
-        # one call for many lines is three times as fast as one for each
-        yield from json.loads(f"[{(begun + complete).decode().replace(chr(10), ',')}]")
-        begun = rest
-    if begun:
+        if end:
+            # one call for many lines is three times as fast as one for each
+            text = b"".join([b"[", *begun, complete.replace(b"\n", b","), b"]"]).decode()
+            begun.clear()
+            yield from json.loads(text)
+        begun.append(rest)
+    if any(begun):
         raise ValueError("the last line is incomplete")
 
 
