@@ -16,6 +16,7 @@ import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Reason;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.EntityType;
@@ -28,6 +29,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 
 /** Finds the rows that prevent the steps of a plan, in one snapshot. Writes nothing. */
 final class ObstacleSearch {
@@ -36,6 +38,9 @@ final class ObstacleSearch {
 
     private static final int SORT_BYTES_MAX = 16 << 20;
     private static final long ROW_BYTES = 100;
+
+    /** An operation records only the message of its failure, so that names some rows. */
+    private static final int NAMED_MAX = 3;
 
     private final GraphContext context;
     private final Deadline deadline;
@@ -191,5 +196,18 @@ final class ObstacleSearch {
             }
             keys.forEach(key -> skip(plan, key.before()));
         }
+    }
+
+    /** The failure of a schema change that these rows prevent. */
+    static HedgerowException prevented(List<Violation> rows) {
+        return HedgerowException.refused(
+                Failure.SCHEMA_INVALID,
+                "Existing rows prevent the schema change, and nothing was changed; 'schema plan' counts them. "
+                        + rows.stream()
+                                .limit(NAMED_MAX)
+                                .map(Violation::toString)
+                                .collect(Collectors.joining("; ")),
+                Reason.EXISTING_ROWS.with(rows.size()),
+                rows);
     }
 }

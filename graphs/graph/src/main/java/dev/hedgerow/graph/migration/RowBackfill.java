@@ -22,9 +22,7 @@ import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.kernel.Reason;
 import dev.hedgerow.kernel.ResourceAccount;
-import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.Reader;
@@ -40,7 +38,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -54,9 +51,6 @@ import java.util.stream.Stream;
 final class RowBackfill {
     /** Writers wait for the commit of a page, so it is small. */
     private static final int PAGE = 500;
-
-    /** An operation records only the message of its failure, so that names some rows. */
-    private static final int NAMED_MAX = 3;
 
     private static final int PAGE_BYTES = 1 << 20;
 
@@ -162,6 +156,7 @@ final class RowBackfill {
                                                 .pending()
                                                 .types()
                                                 .get(next.task()),
+                                        tx -> isPaused(tx, open.layers().space()),
                                         (checked, _) ->
                                                 progress.at(next.rows() + checked, next.total()))
                                 .run((tx, all) -> {
@@ -192,7 +187,7 @@ final class RowBackfill {
         if (isDone(tx, space, rows.pending())) {
             return new Page.Done();
         }
-        if (isPaused(context, tx, space)) {
+        if (isPaused(tx, space)) {
             return new Page.Paused();
         }
 
@@ -259,13 +254,13 @@ final class RowBackfill {
                                     RowViolations.storedAlike(rows, types.get(task), duplicate)));
         }
         if (!violations.isEmpty()) {
-            throw prevented(violations.first());
+            throw ObstacleSearch.prevented(violations.first());
         }
         return count;
     }
 
     /** Whether a writer that backfills have overtaken is waiting for its turn. */
-    static boolean isPaused(GraphContext context, Transaction tx, BranchKeys space) {
+    private boolean isPaused(Transaction tx, BranchKeys space) {
         return tx.get(space.migrationPause())
                 .filter(until -> Transaction.counter(until) > context.store().time().toEpochMilli())
                 .isPresent();
@@ -343,24 +338,8 @@ final class RowBackfill {
 
         @Override
         public void remove(byte[] key) {
-            throw releasedValue();
+            throw new IllegalStateException(
+                    "Internal error: a backfill releases a value; report this as a bug");
         }
-    }
-
-    static HedgerowException prevented(List<Violation> rows) {
-        return HedgerowException.refused(
-                Failure.SCHEMA_INVALID,
-                "Existing rows prevent the schema change, and nothing was changed; 'schema plan' counts them. "
-                        + rows.stream()
-                                .limit(NAMED_MAX)
-                                .map(Violation::toString)
-                                .collect(Collectors.joining("; ")),
-                Reason.EXISTING_ROWS.with(rows.size()),
-                rows);
-    }
-
-    static IllegalStateException releasedValue() {
-        return new IllegalStateException(
-                "Internal error: a backfill releases a value; report this as a bug");
     }
 }

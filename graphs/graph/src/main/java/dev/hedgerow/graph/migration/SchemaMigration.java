@@ -258,7 +258,7 @@ public final class SchemaMigration {
             CheckedChanges copied =
                     new KeyCopy(context, open.layers(), rows, target, rows.pending().keys())
                             .write(new BulkSink(load, open.layers()), violations, progress)
-                            .orElseThrow(() -> RowBackfill.prevented(violations.first()));
+                            .orElseThrow(() -> ObstacleSearch.prevented(violations.first()));
             load.finish();
             publish(branch, actor, copied::publish);
         }

@@ -27,13 +27,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
+import java.util.function.Predicate;
 
 /**
  * Builds the new unique rules of a type from one snapshot, while nobody writes to the branch. The
  * values are sorted, so duplicates are neighbours, and no entry needs a lookup or a conflict of its
  * own. Each transaction depends only on the branch being as in the snapshot.
  *
- * <p>The first commit of a writer ends the attempt, and {@link RowBackfill} does the type in pages.
+ * <p>The first commit of a writer ends the attempt, and {@code RowBackfill} does the type in pages.
  * It finds the entries that are there by then, which writers have kept true like their own.
  */
 final class SortedBackfill implements UniqueCheck.Index {
@@ -42,6 +43,7 @@ final class SortedBackfill implements UniqueCheck.Index {
     private final GraphContext context;
     private final BranchSnapshot snapshot;
     private final TypeChange change;
+    private final Predicate<Transaction> isPaused;
     private final SchemaMigrationResult.Progress progress;
     private final BranchOverlay stored;
     private final Revision revision;
@@ -73,13 +75,16 @@ final class SortedBackfill implements UniqueCheck.Index {
     }
 
     /**
+     * @param isPaused whether a writer has asked for a pause
      * @param progress gets the checked rows of the type
      */
     SortedBackfill(
             GraphContext context,
             BranchSnapshot snapshot,
             TypeChange change,
+            Predicate<Transaction> isPaused,
             SchemaMigrationResult.Progress progress) {
+        this.isPaused = isPaused;
         this.context = context;
         this.snapshot = snapshot;
         this.change = change;
@@ -121,7 +126,7 @@ final class SortedBackfill implements UniqueCheck.Index {
                     duplicate -> refuse(RowViolations.storedAlike(mapper, change, duplicate)));
         }
         if (!violations.isEmpty()) {
-            throw RowBackfill.prevented(violations.first());
+            throw ObstacleSearch.prevented(violations.first());
         }
         write(tx -> last.accept(tx, rows));
         return rows;
@@ -130,7 +135,7 @@ final class SortedBackfill implements UniqueCheck.Index {
     private void refuse(Violation violation) {
         violations.add(violation);
         if (violations.total() >= SchemaMigrationResult.Assessment.LISTED_MAX) {
-            throw RowBackfill.prevented(violations.first());
+            throw ObstacleSearch.prevented(violations.first());
         }
     }
 
@@ -150,7 +155,8 @@ final class SortedBackfill implements UniqueCheck.Index {
 
     @Override
     public void remove(byte[] key) {
-        throw RowBackfill.releasedValue();
+        throw new IllegalStateException(
+                "Internal error: a backfill releases a value; report this as a bug");
     }
 
     /** Reports the progress, and commits the entries of the batch if the snapshot still holds. */
@@ -163,7 +169,7 @@ final class SortedBackfill implements UniqueCheck.Index {
                             BranchRecord.read(tx, context.id(), snapshot.branch().name());
                     if (!Revision.of(context, now, BranchOverlay.of(context, now, tx))
                                     .equals(revision)
-                            || RowBackfill.isPaused(context, tx, stored.space())) {
+                            || isPaused.test(tx)) {
                         throw new Outdated();
                     }
                     for (KeyedBytes entry : batch) {
