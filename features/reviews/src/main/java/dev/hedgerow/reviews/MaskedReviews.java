@@ -26,7 +26,7 @@ record MaskedReviews(Core core, Graph graph) {
             "The graph has hidden properties, so merging, and seeing conflicts and violations, needs the right 'unmask'";
 
     History.Diff changes(StoredReview review, Difference.Selection page) {
-        var diff = new MaskedDiff(core.engine(), graph);
+        var diff = new MaskedDiff(core.store(), core.engine().graphs(), graph);
         Optional<CommitTimestamp> merged = review.end().flatMap(StoredReview.End::commit);
         if (merged.isPresent()) {
             return diff.between(

@@ -6,6 +6,7 @@ import dev.hedgerow.schema.ColumnView;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Schema;
+import dev.hedgerow.store.Key;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -216,6 +217,12 @@ public sealed interface Change {
          *     the row is read; it can throw
          */
         @Nullable Change next(LongConsumer step);
+
+        /** Identifies the row of the last change, in every cursor over the same two states. */
+        Key position();
+
+        /** The change of the row with a {@link #position}; null if an erasure has removed it. */
+        @Nullable Change at(Key position);
 
         @Override
         void close();

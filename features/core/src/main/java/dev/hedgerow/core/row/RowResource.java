@@ -460,7 +460,8 @@ public final class RowResource {
                         ? mergeBase(open, Parameters.branch(request.to()), request.from())
                         : given;
         if (MaskedCallers.includes(principal, open.entry())) {
-            return new MaskedDiff(engine, open).between(from, to, selection);
+            return new MaskedDiff(engine.store(), engine.graphs(), open)
+                    .between(from, to, selection);
         }
         Difference found = open.diff(from, to, selection);
         return new History.Diff(

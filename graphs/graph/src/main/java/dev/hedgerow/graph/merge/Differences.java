@@ -149,6 +149,7 @@ public final class Differences {
         private final RowMapper after;
         private final SeenRefs seen = new SeenRefs();
         private @Nullable Iterator<Ref> refs;
+        private @Nullable Ref last;
 
         /** Whether names count, so that rows with equal stored values can differ. */
         private final boolean byName;
@@ -257,10 +258,21 @@ public final class Differences {
             for (Ref ref = nextRef(step); ref != null; ref = nextRef(step)) {
                 Change change = compare(ref);
                 if (change != null) {
+                    last = ref;
                     return change;
                 }
             }
             return null;
+        }
+
+        @Override
+        public Key position() {
+            return ChangePage.position(Objects.requireNonNull(last));
+        }
+
+        @Override
+        public @Nullable Change at(Key position) {
+            return compare(ChangePage.ref(position));
         }
 
         @Override
