@@ -64,7 +64,7 @@ record Command(List<String> words) {
 
     /** Whether it is one of {@link ClientOnly}. */
     boolean isClientOnly() {
-        return !words.isEmpty() && ClientOnly.COMMANDS.contains(words.getFirst());
+        return !words.isEmpty() && ClientOnly.COMMANDS.contains(words.getFirst()) && !isOffline();
     }
 
     /** Whether it only prints a fixed text. */

@@ -2,6 +2,7 @@ package dev.hedgerow.cli.launcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -16,5 +17,11 @@ final class LauncherTest {
     @CsvSource({"256, 128", "24576, 256"})
     void clientKeepsASmallHeap(long memory, int heap) {
         assertThat(Launcher.defaultHeap(memory / 4, 256)).isEqualTo(heap);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"cluster status, true", "cluster init, false", "cluster recover, false"})
+    void commandThatOpensAStoreIsNoMereClient(String words, boolean isClientOnly) {
+        assertThat(new Command(List.of(words.split(" "))).isClientOnly()).isEqualTo(isClientOnly);
     }
 }
