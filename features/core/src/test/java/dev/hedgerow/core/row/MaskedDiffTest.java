@@ -26,6 +26,7 @@ import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
@@ -143,12 +144,14 @@ class MaskedDiffTest {
     void newMarkHoldsForTheNextPage() {
         hide("Person.name");
         History.Diff first = page(Optional.empty(), PAGE);
-        assertThat(first.counts().get("Person").updated()).isEqualTo(PEOPLE);
+        assertThat(Objects.requireNonNull(first.counts().get("Person")).updated())
+                .isEqualTo(PEOPLE);
 
         hide("Person.mail");
 
         History.Diff second = page(first.next(), PAGE);
-        assertThat(second.counts().get("Person").updated()).isEqualTo(PEOPLE / 3);
+        assertThat(Objects.requireNonNull(second.counts().get("Person")).updated())
+                .isEqualTo(PEOPLE / 3);
         assertThat(second.changes().toString()).doesNotContain("secret");
     }
 }
