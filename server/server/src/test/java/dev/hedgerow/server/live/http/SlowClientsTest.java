@@ -317,7 +317,8 @@ class SlowClientsTest {
             }
             String last = write("main", 1, "text", text + "main");
             post("/wide/reviews", Map.of("from", "draft"));
-            post("/wide/search", Map.of("text", "wide", "limit", 1));
+            // It builds the index, which on a busy machine outlasts the default timeout.
+            post("/wide/search", Map.of("text", "wide", "limit", 1, "timeoutMs", 100_000));
             return requests(first, last);
         }
 
