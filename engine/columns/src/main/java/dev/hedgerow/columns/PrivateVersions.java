@@ -2,13 +2,18 @@ package dev.hedgerow.columns;
 
 import dev.hedgerow.columns.chunk.ChunkTarget;
 import dev.hedgerow.graph.Change;
+import dev.hedgerow.graph.ChangeColumns.States;
 import dev.hedgerow.graph.Commit;
+import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.schema.Schema;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 
 /**
  * Moves the private version of a transaction to a later commit of its branch. The caller has
@@ -70,6 +75,23 @@ public final class PrivateVersions {
                         version.tables(),
                         MergedVersion.unsaved(pending),
                         ChunkTarget.charging(account)));
+    }
+
+    /**
+     * The changes of a transaction, as views of the columns: how some entities of its private
+     * version differ from the commit that it is based on.
+     */
+    public static List<Change> changes(GraphVersion base, GraphVersion own, Set<EntityKey> keys) {
+        assert base.commit().equals(own.commit()) : "a private version is compared with its base";
+        Function<EntityKey, States> compared = own.tables().comparedWith(base.tables());
+        var changes = new ArrayList<Change>();
+        for (EntityKey key : keys) {
+            States states = compared.apply(key);
+            if (!Objects.equals(states.before(), states.after())) {
+                changes.add(states.toChange(own.schema(), key));
+            }
+        }
+        return changes;
     }
 
     /** Applies the changes of a transaction to a committed version. */

@@ -616,16 +616,49 @@ class GraphTransactionTest extends TransactionFixture {
     }
 
     @Test
-    void rowsThatSeveralStatementsHaveChangedCountWithAllTheirValues() {
+    void rowsThatSeveralStatementsHaveChangedAreNotCopiedAndCountAsVersions() {
         auto(
-                "UNWIND range(1, 40) AS n CREATE (:Log {n: n, text: '%s'})"
+                "UNWIND range(1, 40) AS n CREATE (:Log {n: n, text: toString(n) + '%s'})"
                         .formatted("x".repeat(50_000)));
         try (var transaction = begin()) {
-            run(transaction, "MATCH (l:Log) WHERE l.n <= 20 SET l.n = 0");
-            run(transaction, "MATCH (l:Log) WHERE l.n > 20 SET l.n = 0");
+            run(transaction, "MATCH (l:Log) SET l.n = 0");
+            run(transaction, "MATCH (l:Log) SET l.text = l.text + 'y'");
+            long written = queries.load().bytes();
+            run(transaction, "MATCH (l:Log) SET l.n = 1");
+            queries.unload(graph.id());
 
-            assertThat(queries.load().bytes()).isGreaterThan(40 * 50_000);
+            assertThat(queries.load().bytes() - written).isLessThan(40 * 50_000 / 10);
+            assertThat(queries.bytes())
+                    .as("the old and the new texts")
+                    .isGreaterThan(2 * 40 * 50_000);
         }
+    }
+
+    /** The private version appends the rows of others after its own, so their numbers differ. */
+    @Test
+    void laterStatementsChangeRowsThatOthersHaveCommittedMeanwhile() {
+        auto("UNWIND range(1, 3) AS k CREATE (:Item {k: k, n: 0})");
+        try (var transaction = begin()) {
+            run(transaction, "UNWIND range(10, 19) AS k CREATE (:Item {k: k})");
+            run(transaction, "MATCH (i:Item) WHERE i.k <= 2 SET i.n = 1");
+            auto(otherServer, "CREATE (:Item {k: 4, x: 7})-[:LINK]->(:Item {k: 5, x: 8})");
+            run(
+                    transaction,
+                    "MATCH (a:Item {k: 4})-[l]->(b) DELETE l REMOVE a.x CREATE (b)-[:LINK]->(a)");
+            run(transaction, "MATCH (i:Item {k: 2}) SET i.n = 0");
+            run(transaction, "MATCH (i:Item) WHERE i.k > 10 DELETE i");
+            commit(transaction);
+        }
+
+        assertThat(graph.log("main", Optional.empty(), 1).getFirst().counts().total())
+                .as("the items 1, 4 and 10, and two links")
+                .isEqualTo(5);
+        assertThat(
+                        auto(
+                                server(),
+                                "MATCH (i:Item) OPTIONAL MATCH (i)-->(o) RETURN i.k, i.n, i.x, o.k ORDER BY i.k"))
+                .isEqualTo(
+                        "[[1, 1, null, null], [2, 0, null, null], [3, 0, null, null], [4, null, null, null], [5, null, 8, 4], [10, null, null, null]]");
     }
 
     @Test
@@ -640,7 +673,7 @@ class GraphTransactionTest extends TransactionFixture {
             assertThat(
                             refused(
                                     Failure.OVERLOADED,
-                                    () -> IntStream.range(0, 2).forEach(_ -> run(second, large))))
+                                    () -> IntStream.range(0, 3).forEach(_ -> run(second, large))))
                     .hasMessageContaining("of this token");
         }
     }

@@ -2,7 +2,6 @@ package dev.hedgerow.graph;
 
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.HeapSize;
-import dev.hedgerow.schema.ColumnView;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Schema;
@@ -12,7 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -94,51 +92,6 @@ public sealed interface Change {
                             .map(each -> OpenRow.of(each.values()))
                             .toList();
         };
-    }
-
-    /**
-     * The change without a {@link ColumnView}, so that it keeps no version of the graph in memory.
-     */
-    default Change decoded() {
-        return switch (this) {
-            case OfNode node -> {
-                UnaryOperator<Node> copy =
-                        old ->
-                                new Node(
-                                        old.type(),
-                                        old.key(),
-                                        decoded(old.values(), true),
-                                        old.version());
-                yield new OfNode(
-                        kind(),
-                        node.key(),
-                        node.before().map(copy),
-                        node.after().map(copy),
-                        isJoined());
-            }
-            case OfEdge edge -> {
-                UnaryOperator<Edge> copy =
-                        old ->
-                                new Edge(
-                                        old.type(),
-                                        old.from(),
-                                        old.to(),
-                                        old.key(),
-                                        decoded(old.values(), false),
-                                        old.version());
-                yield new OfEdge(
-                        kind(), edge.key(), edge.before().map(copy), edge.after().map(copy));
-            }
-        };
-    }
-
-    private static Map<Integer, Object> decoded(Map<Integer, Object> values, boolean isNode) {
-        if (values instanceof ColumnView<Integer> view) {
-            return view.decoded();
-        }
-        return values.get(OpenRow.PROPERTIES) instanceof ColumnView
-                ? OpenRow.of(values).decoded().values(isNode)
-                : values;
     }
 
     /** Approximate bytes in memory: the key, the objects around the values, and both states. */

@@ -105,11 +105,6 @@ public record OpenRow(
         };
     }
 
-    /** The row apart from the columns that may have its properties. */
-    public OpenRow decoded() {
-        return new OpenRow(id, labels, identity, properties.decoded());
-    }
-
     /** The values by number. */
     public Map<Integer, Object> values(boolean isNode) {
         return new ByNumber(this, isNode);

@@ -16,6 +16,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,54 +30,68 @@ final class ChangedProperties {
     private final PropertyColumns before;
     private final PropertyColumns after;
 
-    /** Sorted. The later version has every column of the earlier one. */
+    /** Those of both versions, sorted. */
     private final String[] names;
 
     /** The names in UTF-8, once they were written. */
     private final byte[] @Nullable [] encodedNames;
 
-    private final Column[] oldColumns;
-    private final Column[] newColumns;
-
-    /**
-     * The columns that have rows in the chunk of the last view. A chunk has one label, and so few
-     * of all columns.
-     */
-    private int[] used = {};
-
-    private int usedChunk = -1;
+    private final Side old;
+    private final Side now;
 
     ChangedProperties(PropertyColumns before, PropertyColumns after) {
         this.before = before;
         this.after = after;
-        names = after.columns().keySet().toArray(new String[0]);
-        newColumns = after.columns().values().toArray(new Column[0]);
-        oldColumns = new Column[names.length];
+        SortedSet<String> all = after.columns().navigableKeySet();
+        if (!all.containsAll(before.columns().keySet())) {
+            all = new TreeSet<>(all);
+            all.addAll(before.columns().keySet());
+        }
+        names = all.toArray(new String[0]);
         encodedNames = new byte[names.length][];
-        Arrays.setAll(oldColumns, i -> before.columns().getOrDefault(names[i], NO_VALUES));
+        old = new Side(before);
+        now = new Side(after);
     }
 
     OpenValues.ByName before(int row) {
-        return new View(before, oldColumns, row);
+        return new View(old, row);
     }
 
     OpenValues.ByName after(int row) {
-        return new View(after, newColumns, row);
+        return new View(now, row);
     }
 
-    private int[] used(int row) {
-        if (usedChunk != row >>> Chunk.SHIFT) {
-            usedChunk = row >>> Chunk.SHIFT;
-            // A chunk never loses rows.
-            var all = new int[names.length];
-            int count = 0;
-            for (int i = 0; i < all.length; i++) {
-                all[count] = i;
-                count += newColumns[i].chunk(row).rows() > 0 ? 1 : 0;
-            }
-            used = Arrays.copyOf(all, count);
+    /** The columns of one version, in the order of the names. */
+    private final class Side {
+        private final PropertyColumns version;
+        private final Column[] columns = new Column[names.length];
+
+        /**
+         * The columns that have rows in the chunk of the last view. A chunk has one label, and so
+         * few of all columns.
+         */
+        private int[] used = {};
+
+        private int usedChunk = -1;
+
+        Side(PropertyColumns version) {
+            this.version = version;
+            Arrays.setAll(columns, i -> version.columns().getOrDefault(names[i], NO_VALUES));
         }
-        return used;
+
+        int[] used(int row) {
+            if (usedChunk != row >>> Chunk.SHIFT) {
+                usedChunk = row >>> Chunk.SHIFT;
+                var all = new int[names.length];
+                int count = 0;
+                for (int i = 0; i < all.length; i++) {
+                    all[count] = i;
+                    count += columns[i].chunk(row).rows() > 0 ? 1 : 0;
+                }
+                used = Arrays.copyOf(all, count);
+            }
+            return used;
+        }
     }
 
     private final class View extends OpenValues.ByName implements ColumnView<String> {
@@ -85,11 +101,11 @@ final class ChangedProperties {
         private final int[] used;
         private long bytes = -1;
 
-        View(PropertyColumns version, Column[] columns, int row) {
-            this.version = version;
-            this.columns = columns;
+        View(Side side, int row) {
+            version = side.version;
+            columns = side.columns;
             this.row = row;
-            used = used(row);
+            used = side.used(row);
         }
 
         @Override
@@ -168,7 +184,7 @@ final class ChangedProperties {
                 "ReferenceEquality") // Only views of the same two versions have the same columns.
         private boolean isTwinOf(View other) {
             return other.row == row
-                    && (other.columns == oldColumns || other.columns == newColumns)
+                    && (other.columns == old.columns || other.columns == now.columns)
                     && !before.rest().has(row)
                     && !after.rest().has(row);
         }
@@ -188,6 +204,11 @@ final class ChangedProperties {
             }
             for (int i : used) {
                 if (!columns[i].hasValueOf(twin.columns[i], row)) {
+                    return false;
+                }
+            }
+            for (int i : twin.used) {
+                if (twin.columns[i].has(row) && !columns[i].has(row)) {
                     return false;
                 }
             }

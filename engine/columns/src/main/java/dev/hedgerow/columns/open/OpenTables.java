@@ -9,6 +9,7 @@ import dev.hedgerow.columns.table.Tables;
 import dev.hedgerow.columns.table.TablesDirectory;
 import dev.hedgerow.columns.vector.ComputedColumn;
 import dev.hedgerow.graph.Change;
+import dev.hedgerow.graph.ChangeColumns.States;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.kernel.HashKey;
 import dev.hedgerow.schema.OpenRow;
@@ -104,6 +105,34 @@ public final class OpenTables implements Tables {
 
     Map<String, Links> links() {
         return links;
+    }
+
+    @Override
+    public Function<EntityKey, States> comparedWith(Tables other) {
+        var before = (OpenTables) other;
+        var ofNodes = new TablePair(before, this, true);
+        var ofRelationships = new TablePair(before, this, false);
+        return key ->
+                key.type().equals(OpenRow.RETIRED)
+                        ? WrittenEntities.retirement(id(key))
+                        : (key instanceof EntityKey.NodeKey ? ofNodes : ofRelationships)
+                                .states(before.find(key), find(key));
+    }
+
+    /** The row of a node or a relationship, or -1. */
+    private int find(EntityKey key) {
+        return key instanceof EntityKey.NodeKey
+                ? nodes.find(id(key))
+                : relationships.find(
+                        id(key), row -> WrittenEntities.key(this, false, row).equals(key));
+    }
+
+    private static UUID id(EntityKey key) {
+        return (UUID)
+                switch (key) {
+                    case EntityKey.NodeKey node -> node.key().getFirst();
+                    case EntityKey.EdgeKey edge -> edge.key().getLast();
+                };
     }
 
     @Override

@@ -5,13 +5,11 @@ import dev.hedgerow.columns.table.WrittenRows;
 import dev.hedgerow.graph.ChangeColumns.States;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.schema.OpenRow;
-import dev.hedgerow.schema.OpenValues;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -106,26 +104,29 @@ final class WrittenEntities {
 
         @Override
         public States states(int row) {
-            return new States(null, Map.of(OpenRow.ID, ids.get(row)));
+            return retirement(ids.get(row));
         }
     }
 
-    /** Two versions of the nodes, or of the relationships. */
+    /** The new row that marks an id as retired. */
+    static States retirement(UUID id) {
+        return new States(null, Map.of(OpenRow.ID, id));
+    }
+
+    /** The written rows of the nodes, or of the relationships. */
     private static final class Difference implements WrittenRows.Difference {
         private final OpenTables after;
         private final boolean ofNodes;
         private final OpenTable old;
         private final OpenTable now;
-        private final OpenTable.Identities identities;
-        private final ChangedProperties properties;
+        private final TablePair pair;
 
         Difference(OpenTables before, OpenTables after, boolean ofNodes) {
             this.after = after;
             this.ofNodes = ofNodes;
             old = before.table(ofNodes);
             now = after.table(ofNodes);
-            identities = new OpenTable.Identities(now);
-            properties = new ChangedProperties(old.properties(), now.properties());
+            pair = new TablePair(before, after, ofNodes);
         }
 
         @Override
@@ -148,23 +149,7 @@ final class WrittenEntities {
             if (!now.exists(row) && (!old.exists(row) || now.find(now.id(row), hasKey) >= 0)) {
                 return null;
             }
-            int oldRow = old.exists(row) ? row : old.find(now.id(row), hasKey);
-            Map<Integer, Object> was = values(old, oldRow, properties::before);
-            Map<Integer, Object> is = values(now, row, properties::after);
-            return new States(was, is);
-        }
-
-        /** A statement never changes the identity of a row. */
-        private @Nullable Map<Integer, Object> values(
-                OpenTable table, int row, IntFunction<OpenValues.ByName> view) {
-            return table.exists(row)
-                    ? new OpenRow(
-                                    table.id(row),
-                                    table.labelList(row),
-                                    identities.of(row),
-                                    view.apply(row))
-                            .values(ofNodes)
-                    : null;
+            return pair.states(old.exists(row) ? row : old.find(now.id(row), hasKey), row);
         }
     }
 }

@@ -5,13 +5,16 @@ import dev.hedgerow.columns.chunk.Footprint;
 import dev.hedgerow.columns.vector.ComputedColumn;
 import dev.hedgerow.columns.vector.ComputedVectors;
 import dev.hedgerow.graph.Change;
+import dev.hedgerow.graph.ChangeColumns.States;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.kernel.HashKey;
 import dev.hedgerow.schema.Schema;
 import java.io.ByteArrayOutputStream;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * All tables of one version of a typed graph.
@@ -64,12 +67,35 @@ public record GraphTables(
         return nodes.get(nodeType(key.type())).find(key.key());
     }
 
-    /** The row of a relationship in the table of its type, or -1. */
-    public int find(EntityKey.EdgeKey key, Function<EdgeTable, EdgeFinder> finders) {
+    /**
+     * The row of any entity, or -1.
+     *
+     * @param finders gets those of the tables that were searched, for later calls
+     */
+    public int find(EntityKey entity, IdentityHashMap<EdgeTable, EdgeFinder> finders) {
+        if (!(entity instanceof EntityKey.EdgeKey key)) {
+            return find((EntityKey.NodeKey) entity);
+        }
         EdgeTable table = edges.get(edgeType(key.type()));
         int source = find(new EntityKey.NodeKey(table.type().from().name(), key.from()));
         int target = find(new EntityKey.NodeKey(table.type().to().name(), key.to()));
-        return finders.apply(table).find(source, target, key.key());
+        return finders.computeIfAbsent(table, EdgeFinder::new).find(source, target, key.key());
+    }
+
+    @Override
+    public Function<EntityKey, States> comparedWith(Tables before) {
+        var finders = new IdentityHashMap<EdgeTable, EdgeFinder>();
+        return key -> new States(((GraphTables) before).values(key, finders), values(key, finders));
+    }
+
+    private @Nullable TableRow values(
+            EntityKey key, IdentityHashMap<EdgeTable, EdgeFinder> finders) {
+        int row = find(key, finders);
+        boolean isNode = key instanceof EntityKey.NodeKey;
+        return row < 0
+                ? null
+                : new TableRow(
+                        table(isNode, isNode ? nodeType(key.type()) : edgeType(key.type())), row);
     }
 
     /** A table by its place in {@link #nodes} or {@link #edges}. */

@@ -4,6 +4,7 @@ import dev.hedgerow.columns.chunk.ChunkFile;
 import dev.hedgerow.columns.chunk.Footprint;
 import dev.hedgerow.columns.vector.ComputedColumn;
 import dev.hedgerow.graph.Change;
+import dev.hedgerow.graph.ChangeColumns.States;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.schema.Schema;
 import java.io.ByteArrayOutputStream;
@@ -26,6 +27,12 @@ public interface Tables {
      * @param check is called again and again; it can end the work with an exception
      */
     Tables with(List<Change> changes, Runnable check);
+
+    /**
+     * Gives the values of an entity in other tables of the same schema and in these, as views. Its
+     * rows can have different numbers. The result is confined to one thread.
+     */
+    Function<EntityKey, States> comparedWith(Tables before);
 
     /** The same tables with all values in a file. Key indexes stay in memory. */
     Tables in(ChunkFile file);

@@ -102,26 +102,18 @@ final class ChangedRows {
             if (!exists
                     && (isNew
                             || (now.rows().size() > old.rows().size()
-                                    && find(after, key(row)) >= 0))) {
+                                    && after.find(key(row), finders) >= 0))) {
                 return null;
             }
             int oldRow =
                     !isNew
                             ? row
                             : now.rows().deleted() > old.rows().deleted()
-                                    ? find(before, key(row))
+                                    ? before.find(key(row), finders)
                                     : -1;
             Map<Integer, Object> was = oldRow < 0 ? null : new TableRow(old, oldRow);
             Map<Integer, Object> is = exists ? new TableRow(now, row) : null;
             return new States(was, is);
-        }
-
-        private int find(GraphTables tables, EntityKey key) {
-            return switch (key) {
-                case EntityKey.NodeKey node -> tables.find(node);
-                case EntityKey.EdgeKey edge ->
-                        tables.find(edge, table -> finders.computeIfAbsent(table, EdgeFinder::new));
-            };
         }
     }
 }

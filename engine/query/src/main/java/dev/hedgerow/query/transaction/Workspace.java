@@ -6,6 +6,7 @@ import dev.hedgerow.columns.PrivateVersions;
 import dev.hedgerow.columns.WritableVersion;
 import dev.hedgerow.cypher.Assignments;
 import dev.hedgerow.cypher.Writes;
+import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.CommitPolicy;
 import dev.hedgerow.graph.EntityKey;
@@ -82,6 +83,11 @@ public final class Workspace implements AutoCloseable {
     private UniqueClaims claims;
     private @Nullable GraphVersion version;
     private Runnable releaseVersion = () -> {};
+
+    /** The commit that the private version is based on. */
+    private @Nullable GraphVersion base;
+
+    private Runnable releaseBase = () -> {};
     private @Nullable GraphVersion masked;
     private final Set<String> deletedTypes = new HashSet<>();
 
@@ -99,7 +105,7 @@ public final class Workspace implements AutoCloseable {
      */
     private long undecodedBytes;
 
-    /** What statements have reserved for their changes, and decoded changes have not used up. */
+    /** What statements have reserved for their changes, and kept keys have not used up. */
     private long prepaidBytes;
 
     private boolean wasRejected;
@@ -189,7 +195,12 @@ public final class Workspace implements AutoCloseable {
         }
         locks.beforeSnapshot();
         GraphVersion head = head(deadline, account);
-        return switchTo(writes.touchesNothing() ? head : rebase(current(), head, account));
+        GraphVersion next = writes.touchesNothing() ? head : rebase(current(), head, account);
+        if (writes.touchesNothing() || !next.equals(version)) {
+            base = head;
+            holdBase();
+        }
+        return switchTo(next);
     }
 
     /**
@@ -214,6 +225,22 @@ public final class Workspace implements AutoCloseable {
 
     private GraphVersion current() {
         return Objects.requireNonNull(version);
+    }
+
+    /**
+     * Counts the base against the memory of the version cache, once the changes are read from it.
+     */
+    private void holdBase() {
+        if (writes.needsBase()) {
+            Runnable release =
+                    shared.versions().hold(graph.id(), Objects.requireNonNull(base), holder);
+            releaseBase.run();
+            releaseBase = release;
+        }
+    }
+
+    private List<Change> rows() {
+        return writes.rows(Objects.requireNonNull(base), current());
     }
 
     /** Makes a version the private one, and counts it against the memory of the version cache. */
@@ -250,13 +277,13 @@ public final class Workspace implements AutoCloseable {
             }
             if (!isSameSchema) {
                 claims = graph.uniqueClaims();
-                claims.add(head.schema(), writes.rows());
+                claims.add(head.schema(), rows());
             }
             return PrivateVersions.following(own, view, writes.size(), account::checkpoint)
                     .orElseGet(() -> {
                         memory.reserve(undecodedBytes);
                         undecodedBytes = 0;
-                        return PrivateVersions.rebased(head, writes.rows(), account::checkpoint);
+                        return PrivateVersions.rebased(head, rows(), account::checkpoint);
                     });
         }
     }
@@ -401,17 +428,17 @@ public final class Workspace implements AutoCloseable {
         prepaidBytes += draft.writes().bytes() + draft.writes().deferred();
         batch.ifPresentOrElse(
                 type -> writes.addUpdate(draft.changes(), type),
-                () -> writes.add(draft.changes(), this::reserveDecoded));
+                () -> writes.add(draft.changes(), this::reserveForKey));
+        holdBase();
         if (isSerializable) {
             reads.add(draft.changes().reads());
         }
         var _ = switchTo(draft.changes().version());
     }
 
-    private void reserveDecoded(long bytes) {
+    private void reserveForKey(long bytes) {
         memory.reserve(Math.max(0, bytes - prepaidBytes));
         prepaidBytes = Math.max(0, prepaidBytes - bytes);
-        undecodedBytes = 0;
     }
 
     /**
@@ -482,6 +509,7 @@ public final class Workspace implements AutoCloseable {
                         ? WriteAttempt.done(new Outcome<>(draft.result(), nothingToCommit()))
                         : commitAttempt(
                                 signature.get(),
+                                rows(),
                                 commit -> new Outcome<>(draft.result(), Optional.of(commit)));
             }
         };
@@ -497,7 +525,8 @@ public final class Workspace implements AutoCloseable {
         return Optional.empty();
     }
 
-    private <T> WriteAttempt<T> commitAttempt(Signature signature, Function<Committed, T> result) {
+    private <T> WriteAttempt<T> commitAttempt(
+            Signature signature, List<Change> rows, Function<Committed, T> result) {
         assert isSerializable == isSnapshotFixed()
                 : "exactly a serializable commit has recorded reads";
         ReadSet read =
@@ -508,7 +537,7 @@ public final class Workspace implements AutoCloseable {
                 read::touchedTypes,
                 writes.types(),
                 () -> {
-                    Optional<Committed> commit = tryCommit(signature, read);
+                    Optional<Committed> commit = tryCommit(signature, rows, read);
                     dropBatch();
                     return commit.map(result);
                 });
@@ -523,7 +552,8 @@ public final class Workspace implements AutoCloseable {
      */
     public Optional<Committed> commit(Supplier<Signature> signature, WaitLimit limit) {
         assert deferredLocks.isEmpty() : "an explicit transaction commits with all its locks";
-        if (writes.size() == 0) {
+        List<Change> first = writes.size() == 0 ? List.of() : rows();
+        if (first.isEmpty()) {
             return nothingToCommit();
         }
         var isFirst = new AtomicBoolean(true);
@@ -537,8 +567,10 @@ public final class Workspace implements AutoCloseable {
                                     // It also ends the attempts of a transaction whose branch or
                                     // caller is gone.
                                     Signature signed = signature.get();
-                                    prepareCommit(isFirst.getAndSet(false), limit.deadline());
-                                    return commitAttempt(signed, commit -> commit);
+                                    boolean isRepeated = !isFirst.getAndSet(false);
+                                    prepareCommit(!isRepeated, limit.deadline());
+                                    return commitAttempt(
+                                            signed, isRepeated ? rows() : first, commit -> commit);
                                 }));
     }
 
@@ -561,7 +593,7 @@ public final class Workspace implements AutoCloseable {
     /**
      * Writes the commit, and offers the private version as the new head. Empty after a conflict.
      */
-    private Optional<Committed> tryCommit(Signature signature, ReadSet read) {
+    private Optional<Committed> tryCommit(Signature signature, List<Change> rows, ReadSet read) {
         WriteAccess.Author author = signature.author();
         var write =
                 new Statement.Write(
@@ -569,8 +601,8 @@ public final class Workspace implements AutoCloseable {
                         branch.name(),
                         current().schema().version(),
                         current().epoch(),
-                        writes.rows(),
-                        writes.unchanged(current().schema()),
+                        rows,
+                        writes.unchanged(current().schema(), rows),
                         author.message(),
                         author.actor(),
                         author.idempotencyKey());
@@ -672,6 +704,7 @@ public final class Workspace implements AutoCloseable {
     public void close() {
         locks.close();
         releaseVersion.run();
+        releaseBase.run();
         memory.close();
     }
 }

@@ -1,13 +1,14 @@
 package dev.hedgerow.query.transaction;
 
+import dev.hedgerow.columns.GraphVersion;
+import dev.hedgerow.columns.PrivateVersions;
 import dev.hedgerow.columns.WritableVersion;
 import dev.hedgerow.graph.Change;
-import dev.hedgerow.graph.Edge;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.GraphView;
-import dev.hedgerow.graph.Node;
 import dev.hedgerow.graph.Statement.ReadSet;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.HeapSize;
 import dev.hedgerow.kernel.ValueMap;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.EntityType;
@@ -15,10 +16,8 @@ import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Schema;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongConsumer;
@@ -29,9 +28,9 @@ import org.jspecify.annotations.Nullable;
  * What the statements of a transaction have written, and which commits of others conflict with that
  * at read committed.
  *
- * <p>It keeps the net change of each entity for the commit, and the keys for validation. The two
- * differ: a write without effect, or one that a later statement undoes, commits nothing, but still
- * conflicts. Another commit conflicts if it
+ * <p>It keeps keys, and the values stay in the columns of the private version. A write without
+ * effect, or one that a later statement undoes, commits nothing, but still conflicts. Another
+ * commit conflicts if it
  *
  * <ul>
  *   <li>changes an entity that the transaction has touched,
@@ -43,14 +42,14 @@ import org.jspecify.annotations.Nullable;
  * states them for the commit.
  */
 final class WriteSet {
-    /** One change for each entity, from its committed state to its last one. */
-    private final Map<EntityKey, Change> netChanges = new LinkedHashMap<>();
+    /** Of a key with its entries in sets, and of the objects for its row in a rebase or commit. */
+    private static final int KEY_BYTES = 512;
 
-    /**
-     * Replaces {@code netChanges} while only one statement has changes. They can be millions, and
-     * are a view of its columns.
-     */
-    private List<Change> undecoded = List.of();
+    /** The changes while only one statement has any. They can be millions, and need no keys. */
+    private List<Change> ofOneStatement = List.of();
+
+    /** In their place, the entities that several statements have changed. */
+    private final Set<EntityKey> changedKeys = new LinkedHashSet<>();
 
     private final Set<String> types = new LinkedHashSet<>();
     private final Set<EntityKey.NodeKey> deletedNodes = new LinkedHashSet<>();
@@ -83,7 +82,7 @@ final class WriteSet {
     private Keys keys() {
         if (keys == null) {
             keys = new Keys();
-            keys.add(undecoded, unchanged);
+            keys.add(ofOneStatement, unchanged);
             unchanged = List.of();
         }
         return keys;
@@ -103,10 +102,10 @@ final class WriteSet {
     }
 
     /**
-     * Adds the changes of a statement. Those of several statements are decoded, because each would
-     * keep its version of the graph.
+     * Adds the changes of a statement. Of several statements only the keys remain, because the
+     * changes of each would keep its version of the graph.
      *
-     * @param memory is told the bytes of each decoded change
+     * @param memory is told the bytes of each such key
      */
     void add(WritableVersion.Changes changes, LongConsumer memory) {
         if (keys == null && touchesNothing()) {
@@ -115,18 +114,17 @@ final class WriteSet {
             keys().add(changes.rows(), changes.unchanged());
         }
         if (size() == 0) {
-            undecoded = changes.rows();
+            ofOneStatement = changes.rows();
         } else if (!changes.rows().isEmpty()) {
-            for (List<Change> all : List.of(undecoded, changes.rows())) {
+            for (List<Change> all : List.of(ofOneStatement, changes.rows())) {
                 for (Change each : all) {
-                    Change decoded = each.decoded();
-                    memory.accept(decoded.heapBytes());
-                    netChanges.merge(each.key(), decoded, WriteSet::netChange);
+                    if (changedKeys.add(each.key())) {
+                        memory.accept(KEY_BYTES + keyBytes(each.key()));
+                    }
                 }
             }
-            undecoded = List.of();
+            ofOneStatement = List.of();
         }
-        assert netChanges.isEmpty() || undecoded.isEmpty() : "the changes are in one of two forms";
         for (Change change : changes.rows()) {
             types.add(change.key().type());
             if (change instanceof Change.OfNode node && node.kind() == Change.Kind.DELETED) {
@@ -135,10 +133,17 @@ final class WriteSet {
         }
     }
 
+    private static long keyBytes(EntityKey key) {
+        return switch (key) {
+            case EntityKey.NodeKey node -> HeapSize.of(node.key());
+            case EntityKey.EdgeKey edge -> HeapSize.of(List.of(edge.from(), edge.to(), edge.key()));
+        };
+    }
+
     /** Adds the only statement, which has updated rows of one type, without reading them. */
     void addUpdate(WritableVersion.Changes changes, String type) {
         assert touchesNothing() : "a batch is the first statement of its transaction";
-        undecoded = changes.rows();
+        ofOneStatement = changes.rows();
         unchanged = changes.unchanged();
         types.add(type);
     }
@@ -146,42 +151,8 @@ final class WriteSet {
     /** Whether it creates an entity of an open graph that no other transaction can name. */
     static boolean hasRandomId(Change change) {
         return change.kind() == Change.Kind.INSERTED
-                && switch (change) {
-                    case Change.OfNode node ->
-                            node.after()
-                                    .filter(each -> isAnonymous(each.type(), each.values()))
-                                    .isPresent();
-                    case Change.OfEdge edge ->
-                            edge.after()
-                                    .filter(each -> isAnonymous(each.type(), each.values()))
-                                    .isPresent();
-                };
-    }
-
-    private static boolean isAnonymous(EntityType type, Map<Integer, Object> values) {
-        return OpenRow.isOpen(type) && !values.containsKey(OpenRow.IDENTITY);
-    }
-
-    /** Null if the second change undoes the first. */
-    private static @Nullable Change netChange(Change first, Change second) {
-        if (first instanceof Change.OfNode old && second instanceof Change.OfNode now) {
-            return old.before().map(Node::values).equals(now.after().map(Node::values))
-                    ? null
-                    : new Change.OfNode(
-                            kind(old.before(), now.after()), now.key(), old.before(), now.after());
-        }
-        var old = (Change.OfEdge) first;
-        var now = (Change.OfEdge) second;
-        return old.before().map(Edge::values).equals(now.after().map(Edge::values))
-                ? null
-                : new Change.OfEdge(
-                        kind(old.before(), now.after()), now.key(), old.before(), now.after());
-    }
-
-    private static Change.Kind kind(Optional<?> before, Optional<?> after) {
-        return before.isEmpty()
-                ? Change.Kind.INSERTED
-                : after.isEmpty() ? Change.Kind.DELETED : Change.Kind.UPDATED;
+                && OpenRow.isOpen(change.type())
+                && !change.newValues().orElseThrow().containsKey(OpenRow.IDENTITY);
     }
 
     /**
@@ -191,23 +162,35 @@ final class WriteSet {
         return types.isEmpty() && unchanged.isEmpty() && (keys == null || keys.touched.isEmpty());
     }
 
+    /** The number of changed entities, including those that a later statement has changed back. */
     int size() {
-        return netChanges.size() + undecoded.size();
+        return changedKeys.size() + ofOneStatement.size();
     }
 
-    List<Change> rows() {
-        return netChanges.isEmpty() ? undecoded : List.copyOf(netChanges.values());
+    /** Whether {@link #rows} reads the two versions. */
+    boolean needsBase() {
+        return !changedKeys.isEmpty();
     }
 
-    /** The entities of a schema that were written, and are as they were. */
-    List<EntityKey> unchanged(Schema schema) {
+    /**
+     * One change for each entity that differs.
+     *
+     * @param base the commit that the private version is based on
+     */
+    List<Change> rows(GraphVersion base, GraphVersion own) {
+        return needsBase() ? PrivateVersions.changes(base, own, changedKeys) : ofOneStatement;
+    }
+
+    /**
+     * The entities of a schema that were written, and are as they were.
+     *
+     * @param rows see {@link #rows}
+     */
+    List<EntityKey> unchanged(Schema schema, List<Change> rows) {
         if (keys == null) {
             return unchanged;
         }
-        Set<EntityKey> changed =
-                netChanges.isEmpty()
-                        ? undecoded.stream().map(Change::key).collect(Collectors.toSet())
-                        : netChanges.keySet();
+        Set<EntityKey> changed = rows.stream().map(Change::key).collect(Collectors.toSet());
         return keys.touched.stream()
                 .filter(key ->
                         !changed.contains(key)

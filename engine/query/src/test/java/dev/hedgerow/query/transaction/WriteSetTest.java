@@ -13,15 +13,17 @@ import dev.hedgerow.graph.Graphs.CreateGraph;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.schema.ColumnView;
+import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.simulationruntime.MemoryDisk;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Stores;
+import java.lang.ref.WeakReference;
 import java.time.Duration;
-import java.util.List;
+import java.util.ArrayList;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
-import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -53,7 +55,7 @@ class WriteSetTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"node A { k: I64 @key  n: I64?  text: String }", Schemas.OPEN})
-    void rowsOfManyStatementsAreDecodedAndCounted(String schema) {
+    void rowsOfManyStatementsStayInTheColumnsOfTwoVersions(String schema) {
         Graph graph =
                 new Graphs(store, environment)
                         .create(new CreateGraph("default", "g", schema, "g.pg", "ann"));
@@ -63,12 +65,14 @@ class WriteSetTest {
                                 graph,
                                 ViewAddress.MAIN,
                                 environment.clock().deadline(Duration.ofMinutes(1)));
-        GraphVersion version =
+        GraphVersion base =
                 run(
                                 empty,
                                 "UNWIND range(1, 20) AS k CREATE (:A {k: k, text: '%s'})"
                                         .formatted("x".repeat(TEXT)))
                         .version();
+        GraphVersion version = base;
+        var between = new ArrayList<WeakReference<GraphVersion>>();
         var writes = new WriteSet();
         var counted = new AtomicLong();
 
@@ -77,18 +81,31 @@ class WriteSetTest {
                     run(version, "MATCH (a:A {k: %d}) SET a.n = 1".formatted(k));
             writes.add(changes, counted::addAndGet);
             version = changes.version();
+            between.add(new WeakReference<>(version));
         }
 
-        assertThat(counted).hasValueGreaterThan(20 * TEXT);
-        assertThat(writes.rows())
+        System.gc();
+
+        assertThat(between.subList(0, 19)).allMatch(each -> each.refersTo(null));
+        assertThat(counted)
+                .as("the keys count, and not the texts")
+                .hasValueBetween(20 * 100, 20 * 1_000);
+        assertThat(writes.rows(base, version))
                 .hasSize(20)
-                .flatMap(each ->
-                        List.of(each.oldValues().orElseThrow(), each.newValues().orElseThrow()))
-                .allSatisfy(row ->
-                        assertThat(row)
-                                .isNotInstanceOf(ColumnView.class)
-                                .asInstanceOf(InstanceOfAssertFactories.MAP)
-                                .values()
-                                .noneMatch(ColumnView.class::isInstance));
+                .allSatisfy(change -> {
+                    assertThat(values(change.oldValues()))
+                            .isInstanceOf(ColumnView.class)
+                            .hasSize(2);
+                    assertThat(values(change.newValues()))
+                            .isInstanceOf(ColumnView.class)
+                            .hasSize(3);
+                });
+    }
+
+    /** The properties of a typed or an open row. */
+    private static Map<?, ?> values(Optional<Map<Integer, Object>> row) {
+        return row.orElseThrow().get(OpenRow.PROPERTIES) instanceof Map<?, ?> open
+                ? open
+                : row.get();
     }
 }
