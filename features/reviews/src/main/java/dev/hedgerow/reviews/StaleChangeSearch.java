@@ -9,6 +9,7 @@ import dev.hedgerow.core.change.ChangedRow;
 import dev.hedgerow.core.change.ValueTexts;
 import dev.hedgerow.core.row.RowViews;
 import dev.hedgerow.graph.Change;
+import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
@@ -21,18 +22,24 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HeapSize;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.MemoryReservation;
+import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.store.Key;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the stale changes among those of a preview: the target has changed their node, their
@@ -43,8 +50,9 @@ import java.util.stream.Stream;
  * although nobody has looked at the change again. So each change is compared with the basis of the
  * oldest {@linkplain MergePreview.Round round} that has written one of its values.
  *
- * <p>A change costs a few point reads for each round. The result keeps the lowest positions, so it
- * does not depend on the order of the visits. Not thread-safe.
+ * <p>A change costs a few point reads for each round. In a large review, the few rows that the
+ * target has changed are read once instead. The result keeps the lowest positions, so it does not
+ * depend on the order of the visits. Not thread-safe.
  */
 final class StaleChangeSearch implements MergePreview.Visitor, AutoCloseable {
     private static final int ROUNDS_MAX = 8;
@@ -52,6 +60,9 @@ final class StaleChangeSearch implements MergePreview.Visitor, AutoCloseable {
     private static final int LISTED_MAX = 100;
     private static final int FIELDS_MAX = 12;
     private static final int MARK_BYTES = 200;
+
+    /** After so many changes, those of the target are read, if they are no more. */
+    private static final int BULK_ROWS = 1_000;
 
     private record Round(GraphView basis, GraphView last) {}
 
@@ -63,6 +74,11 @@ final class StaleChangeSearch implements MergePreview.Visitor, AutoCloseable {
     private final MemoryReservation memory = new MemoryReservation();
     private final TreeMap<Key, String> digests = new TreeMap<>();
     private final TreeMap<Key, Review.StaleChange> listed = new TreeMap<>();
+    private long visited;
+
+    /** The entities that can differ between any basis and the target; null if not known. */
+    private @Nullable Set<EntityKey> changedOnTarget;
+
     private boolean hasMore;
     private boolean hasExpired;
 
@@ -108,7 +124,15 @@ final class StaleChangeSearch implements MergePreview.Visitor, AutoCloseable {
                 || digests.containsKey(position)) {
             return;
         }
+        if (++visited == BULK_ROWS) {
+            changedOnTarget = changedOnTarget();
+        }
         ChangedRow row = ChangedRow.of(change);
+        if (changedOnTarget != null
+                && !changedOnTarget.contains(change.key())
+                && Collections.disjoint(changedOnTarget, row.nodes())) {
+            return;
+        }
         Round round =
                 rounds.stream()
                         .limit(rounds.size() - 1L)
@@ -126,6 +150,25 @@ final class StaleChangeSearch implements MergePreview.Visitor, AutoCloseable {
         if (!onTarget.isEmpty()) {
             add(position, row, onTarget);
         }
+    }
+
+    private @Nullable Set<EntityKey> changedOnTarget() {
+        var changed = new HashSet<EntityKey>();
+        LongConsumer step = _ -> ResourceAccount.current().checkpoint();
+        for (Round each : rounds) {
+            Commit.Lineage basis = each.basis().lineage();
+            if (basis.schemaVersion() != target().lineage().schemaVersion()
+                    || target().distanceFrom(basis, BULK_ROWS).isEmpty()) {
+                return null;
+            }
+            try (var changes = graph.candidates(each.basis().address(), target().address())) {
+                for (Change next = changes.next(step); next != null; next = changes.next(step)) {
+                    memory.accept(MARK_BYTES + changes.position().bytes().length);
+                    changed.add(next.key());
+                }
+            }
+        }
+        return changed;
     }
 
     /** Empty if a reader sees none. */

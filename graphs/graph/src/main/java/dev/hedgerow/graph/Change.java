@@ -56,6 +56,7 @@ public sealed interface Change {
     /** Whether an open graph's entity was deleted, and another one has got its id. */
     default boolean isReplaced() {
         return kind() == Kind.UPDATED
+                && OpenRow.isOpen(type())
                 && openRows().stream()
                                 .map(row -> OpenRow.incarnation(row.identity()))
                                 .filter(each -> !each.isEmpty())

@@ -6,6 +6,7 @@ import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Node;
 import dev.hedgerow.kernel.Digests;
 import dev.hedgerow.kernel.SameValue;
+import dev.hedgerow.schema.Constraint;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Property;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -75,21 +77,18 @@ public record ChangedRow(Change change, Optional<State> before, Optional<State> 
         }
 
         public static State typed(EntityType type, Map<String, Object> properties) {
-            Stream<Property> unique =
-                    type.shape().uniques().stream()
-                            .filter(each -> each.properties().size() == 1)
-                            .flatMap(each ->
-                                    type.properties().stream()
-                                            .filter(property ->
-                                                    each.properties().contains(property.number())));
-            return new State(
-                    List.of(type.declaredName()),
-                    Stream.concat(
-                                    type.key().size() == 1 ? type.key().stream() : Stream.empty(),
-                                    unique)
-                            .map(Property::name)
-                            .toList(),
-                    properties);
+            var unique = new ArrayList<String>();
+            if (type.key().size() == 1) {
+                unique.add(type.key().getFirst().name());
+            }
+            for (var rule : type.constraints()) {
+                if (rule instanceof Constraint.Unique && rule.properties().size() == 1) {
+                    type.shape()
+                            .find(rule.properties().getFirst())
+                            .ifPresent(each -> unique.add(each.name()));
+                }
+            }
+            return new State(List.of(type.declaredName()), List.copyOf(unique), properties);
         }
 
         /** The labels as in Cypher, without the first colon. */
@@ -218,11 +217,15 @@ public record ChangedRow(Change change, Optional<State> before, Optional<State> 
 
     /** The names of the properties that differ. */
     public List<String> differing() {
-        return Stream.concat(after.stream(), before.stream())
-                .flatMap(each -> each.properties().keySet().stream())
-                .distinct()
-                .filter(name -> !keeps(name))
-                .toList();
+        Set<String> now = after.map(each -> each.properties().keySet()).orElse(Set.of());
+        var names = new ArrayList<>(now);
+        before.ifPresent(old ->
+                names.addAll(
+                        old.properties().keySet().stream()
+                                .filter(name -> !now.contains(name))
+                                .toList()));
+        names.removeIf(this::keeps);
+        return names;
     }
 
     /**

@@ -121,6 +121,27 @@ final class StaleChangesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", TYPED})
+    void largeReviewMarksEachStaleChangeAndNoOther(String schema) {
+        graph = Team.ofTokens(server).graph("g", schema);
+        onMain("UNWIND range(1, 1500) AS n CREATE (:Invoice {id: n, memo: 'rent'})");
+        onMain("CREATE (:Folder {name: 'Home'})");
+        graph.protect();
+        graph.branch(
+                agent,
+                BRANCH,
+                "MATCH (i:Invoice) SET i.seen = true",
+                LINK.replace("id: 1", "id: 1500"));
+        onMain("MATCH (i:Invoice) WHERE i.id % 50 = 0 SET i.memo = 'salary'");
+        ok(graph.review(agent, BRANCH));
+
+        assertThat(marks(review()))
+                .as("30 invoices, and the link of one")
+                .hasSize(31)
+                .containsOnly(RENT_TO_SALARY);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", TYPED})
     void ruleLeavesAChangeOfAChangedNodeToAPerson(String schema) throws IOException {
         create(schema);
         addRule();
