@@ -24,6 +24,7 @@ A new feature gets a step in one of the files `of_*.py`.
 
 import argparse
 import collections
+import contextlib
 import importlib.util
 import json
 import math
@@ -46,22 +47,47 @@ class Figures:
         self.seconds = collections.defaultdict(list)
         self.peers = {}
 
-    def add_round(self, python: str, arguments: list[str]) -> bool:
-        """Returns whether all steps have succeeded."""
-        environment = {**os.environ, "OMP_NUM_THREADS": "1", "OPENBLAS_NUM_THREADS": "1"}
-        with tempfile.TemporaryDirectory() as folder:
-            file = Path(folder, "figures.json")
-            command = [python, "-B", Path(__file__).with_name("measure.py"), file, *arguments]
-            code = subprocess.run(command, env=environment).returncode
-            records = json.loads(file.read_text()) if file.exists() else []
+    def add(self, records: list[dict]) -> None:
         # Of a step that a workload repeats, the last run counts.
         for key, record in {(r["step"], r["system"], r["size"]): r for r in records}.items():
             self.seconds[key].append(record["client"] + record["server"])
             self.peers[key] = record["peer"]
-        return code == 0
 
     def median(self, step: str, system: str, size: str = "large") -> float:
         return statistics.median(self.seconds.get((step, system, size), [math.nan]))
+
+
+def run_round(builds: list[tuple[Figures, str, list[str]]]) -> bool:
+    """Runs the builds in turns, a workload at a time, because the speed of a machine drifts.
+
+    Returns whether all steps have succeeded.
+    """
+    environment = {**os.environ, "OMP_NUM_THREADS": "1", "OPENBLAS_NUM_THREADS": "1"}
+    script = Path(__file__).with_name("measure.py")
+    with tempfile.TemporaryDirectory() as folder, contextlib.ExitStack() as stack:
+        files = [Path(folder, f"{number}.json") for number in range(len(builds))]
+        workers = [
+            stack.enter_context(
+                subprocess.Popen(
+                    [python, "-B", script, file, *arguments],
+                    env=environment,
+                    stdin=subprocess.PIPE,
+                    stdout=subprocess.PIPE,
+                    bufsize=0,
+                )
+            )
+            for (_, python, arguments), file in zip(builds, files, strict=True)
+        ]
+        waiting = collections.deque(each for each in workers if each.stdout.readline())
+        while waiting:
+            worker = waiting.popleft()
+            worker.stdin.write(b"\n")
+            if worker.stdout.readline():
+                waiting.append(worker)
+        codes = [worker.wait() for worker in workers]
+        for (figures, _, _), file in zip(builds, files, strict=True):
+            figures.add(json.loads(file.read_text()) if file.exists() else [])
+    return not any(codes)
 
 
 def report(own: Figures, other: Figures) -> None:
@@ -120,11 +146,11 @@ def main() -> int:
         if (value := getattr(options, name)) != ""
     ]
     typescript = [f"--typescript={options.typescript}"] if options.typescript else []
-    own, other, succeeded = Figures(), Figures(), True
-    for _ in range(options.rounds):
-        succeeded &= own.add_round(sys.executable, arguments + typescript)
-        if options.before:
-            succeeded &= other.add_round(options.before, [*arguments, "--systems=typed,open"])
+    own, other = Figures(), Figures()
+    builds = [(own, sys.executable, arguments + typescript)]
+    if options.before:
+        builds.append((other, options.before, [*arguments, "--systems=typed,open"]))
+    succeeded = all([run_round(builds) for _ in range(options.rounds)])
     report(own, other)
     print(f"load average {os.getloadavg()[1]:.1f}")
     return int(not succeeded)

@@ -1,4 +1,8 @@
-"""Runs the workloads once on the build of this interpreter, and writes their figures as JSON."""
+"""Runs the workloads once on the build of this interpreter, and writes their figures as JSON.
+
+Before each workload it prints an empty line, and waits for a line or the end of its input. So two
+builds can take turns.
+"""
 
 import argparse
 import contextlib
@@ -44,6 +48,9 @@ def measure(options: argparse.Namespace) -> int:
             ]
             gc.freeze()
             for name, case in itertools.product(names, cases):
+                if case is cases[0]:
+                    print(flush=True)
+                    sys.stdin.readline()
                 part = WORKLOADS[name].get("peer" if case.system == "peer" else "ours")
                 try:
                     if part:
