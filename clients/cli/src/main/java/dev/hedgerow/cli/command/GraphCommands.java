@@ -126,12 +126,12 @@ public final class GraphCommands implements PlainCommand.Group {
             return listDeleted(pattern);
         }
         Graph.Page all = session.server().graphs().whole(pattern);
-        all.offline().map(GraphTable::offline).ifPresent(session.terminal().err()::println);
+        all.offline().map(GraphStatusFormat::offline).ifPresent(session.terminal().err()::println);
         return session.answer(
                 all,
                 _ ->
                         session.table(
-                                GraphTable.table(all.graphs()),
+                                GraphStatusFormat.table(all.graphs()),
                                 pattern.map("No graph matches '%s'."::formatted)
                                         .orElse("There are no graphs.")));
     }
@@ -158,7 +158,8 @@ public final class GraphCommands implements PlainCommand.Group {
     int show(@Parameters(paramLabel = "GRAPH") GraphAddress graphAddress) {
         Graph graph = session.server().graph(graphAddress.graph()).show();
         if (graph.hibernated()) {
-            return session.answer(graph, _ -> session.table(GraphTable.table(List.of(graph)), ""));
+            return session.answer(
+                    graph, _ -> session.table(GraphStatusFormat.table(List.of(graph)), ""));
         }
         List<String> hidden =
                 session.server()
@@ -196,7 +197,7 @@ public final class GraphCommands implements PlainCommand.Group {
         table.row("schema version", Long.toString(graph.schemaVersion()));
         table.row("head", graph.branch() + " at " + graph.commit());
         table.row("holds", CellFormat.totals(graph.counts()));
-        table.row("freshness", graph.freshness().map(GraphTable::freshness).orElse(""));
+        table.row("freshness", graph.freshness().map(GraphStatusFormat::freshness).orElse(""));
         shown.hidden().ifPresent(all -> table.row("hidden", String.join(", ", all)));
         shown.storage()
                 .ifPresent(storage -> {

@@ -104,7 +104,7 @@ public final class ReleaseCommands {
     private void print(Release status) {
         Table table = Table.of("GRAPH", status.graph() + "@" + status.branch());
         table.row("readers see", status.freshness().visible());
-        table.row("freshness", GraphTable.freshness(status.freshness()));
+        table.row("freshness", GraphStatusFormat.freshness(status.freshness()));
         table.row(
                 "release",
                 status.release()

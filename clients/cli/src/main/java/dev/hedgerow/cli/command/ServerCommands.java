@@ -31,7 +31,9 @@ public final class ServerCommands {
         ServerStatus.Version version = server.call(ServerEndpoints.VERSION);
         ServerStatus.Health health = server.call(ServerEndpoints.READINESS);
         Graph.Page graphs = server.graphs().whole(Optional.empty());
-        graphs.offline().map(GraphTable::offline).ifPresent(session.terminal().err()::println);
+        graphs.offline()
+                .map(GraphStatusFormat::offline)
+                .ifPresent(session.terminal().err()::println);
         Optional<Operation.Page> inFlight = inFlight(server);
         Map<String, Object> all = new LinkedHashMap<>();
         all.put("url", server.address().url().toString());
@@ -53,7 +55,8 @@ public final class ServerCommands {
                                                     TextFormat.moment(version.startedAt())));
                             session.print("");
                             session.table(
-                                    GraphTable.table(graphs.graphs()), "There are no graphs.");
+                                    GraphStatusFormat.table(graphs.graphs()),
+                                    "There are no graphs.");
                             session.print("");
                             inFlight.ifPresent(this::print);
                         });

@@ -278,7 +278,7 @@ final class ServerDiagnosis {
                 .ifPresent(offline ->
                         bad(
                                 "graphs",
-                                GraphTable.offline(offline),
+                                GraphStatusFormat.offline(offline),
                                 "start the servers of these cells, or 'hedgerow fleet instance replace' one on a volume; see 'hedgerow fleet cell list'"));
         for (Graph graph : graphs) {
             graph.freshness().ifPresent(fresh -> graph(graph.name(), fresh));

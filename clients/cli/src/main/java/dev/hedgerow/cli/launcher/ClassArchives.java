@@ -107,7 +107,7 @@ final class ClassArchives {
         }
         var paths = new ArrayList<String>();
         for (File jar : jars) {
-            if (ClientOnly.needs(jar.getName())) {
+            if (ClientCommands.needs(jar.getName())) {
                 paths.add(jar.getPath());
             }
         }

@@ -62,9 +62,9 @@ record Command(List<String> words) {
                 && !has("--help");
     }
 
-    /** Whether it is one of {@link ClientOnly}. */
+    /** Whether it is one of {@link ClientCommands}. */
     boolean isClientOnly() {
-        return !words.isEmpty() && ClientOnly.COMMANDS.contains(words.getFirst()) && !isOffline();
+        return !words.isEmpty() && ClientCommands.NAMES.contains(words.getFirst()) && !isOffline();
     }
 
     /** Whether it only prints a fixed text. */

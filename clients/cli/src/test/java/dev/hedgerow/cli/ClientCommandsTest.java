@@ -3,7 +3,7 @@ package dev.hedgerow.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hedgerow.cli.launcher.ClientOnly;
+import dev.hedgerow.cli.launcher.ClientCommands;
 import dev.hedgerow.cli.session.HelpLayout;
 import dev.hedgerow.cli.session.Options;
 import dev.hedgerow.cli.session.Session;
@@ -31,13 +31,13 @@ import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
 /** Other tests run commands with all jars, and would not notice that the launcher omits one. */
-final class ClientOnlyTest {
+final class ClientCommandsTest {
     private static final Pattern DESCRIPTOR = Pattern.compile("L([\\w/$]+)[;<]");
     private static final Pattern JAR = Pattern.compile("([^/]+\\.jar)!|([^/]+)/target/classes/");
 
     @Test
     void commandsReferOnlyToTheirJars() throws IOException {
-        assertThat(omittedJars(ClientOnly.COMMANDS)).isEmpty();
+        assertThat(omittedJars(ClientCommands.NAMES)).isEmpty();
     }
 
     @Test
@@ -60,14 +60,14 @@ final class ClientOnlyTest {
         var omitted = new TreeMap<String, String>();
         while (!open.isEmpty()) {
             String name = open.remove();
-            URL file = ClientOnlyTest.class.getResource("/" + name + ".class");
+            URL file = ClientCommandsTest.class.getResource("/" + name + ".class");
             // The JVM ignores an annotation whose class is missing.
             if (file == null
                     || file.getProtocol().equals("jrt")
                     || name.contains("/annotations/")) {
                 continue;
             }
-            if (!ClientOnly.needs(jarOf(file))) {
+            if (!ClientCommands.needs(jarOf(file))) {
                 omitted.putIfAbsent(jarOf(file), chains.get(name));
                 continue;
             }

@@ -8,8 +8,8 @@ import dev.hedgerow.cli.terminal.TextFormat;
 import java.util.List;
 
 /** How commands show graphs and their state. */
-final class GraphTable {
-    private GraphTable() {}
+final class GraphStatusFormat {
+    private GraphStatusFormat() {}
 
     static Table table(List<Graph> graphs) {
         Table table = Table.of("GRAPH", "HOLDS", "FRESHNESS", "HEAD", "CREATED");
@@ -19,7 +19,7 @@ final class GraphTable {
                     CellFormat.totals(graph.counts()),
                     graph.hibernated()
                             ? "hibernated"
-                            : graph.freshness().map(GraphTable::freshness).orElse(""),
+                            : graph.freshness().map(GraphStatusFormat::freshness).orElse(""),
                     graph.commit(),
                     TextFormat.moment(graph.createdAt()));
         }

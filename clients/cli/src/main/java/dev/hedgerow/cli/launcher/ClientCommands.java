@@ -5,11 +5,11 @@ import java.util.List;
 /**
  * The commands that only talk to a server, and the jars that they need. The first lookup of a
  * service opens every jar of the class path, which for all jars is a sixth of such a command's
- * time. {@code ClientOnlyTest} follows the references of their classes.
+ * time. {@code ClientCommandsTest} follows the references of their classes.
  */
-public final class ClientOnly {
+public final class ClientCommands {
     /** First words of a command line. A command that is not here gets all jars. */
-    public static final List<String> COMMANDS =
+    public static final List<String> NAMES =
             List.of(
                     ("--version -V apply audit blame branch check cherry-pick cluster console diff"
                                     + " doctor erase fleet hide history log mcp memory merge"
@@ -27,7 +27,7 @@ public final class ClientOnly {
                                     + " accessors-smart- asm- content-type- lang-tag-")
                             .split(" ", -1));
 
-    private ClientOnly() {}
+    private ClientCommands() {}
 
     /** Whether these commands get the jar with this file name. */
     public static boolean needs(String jar) {
