@@ -34,7 +34,6 @@ import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,26 +46,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @AlsoReplicated
 @Timeout(120)
 class GraphTransactionTest extends TransactionFixture {
-    static String run(GraphTransaction transaction, String cypher) {
-        var all = new ArrayList<List<@Nullable Object>>();
-        var _ = transaction.run(request(cypher), ANN).run(all::addAll);
-        return all.toString();
-    }
-
-    static void commit(GraphTransaction transaction) {
-        transaction.commit(ANN, Duration.ofSeconds(30));
-    }
-
-    final String auto(Queries server, String cypher) {
-        try (var transaction = begin(server, Kind.AUTO_COMMIT, false)) {
-            return run(transaction, cypher);
-        }
-    }
-
-    final String auto(String cypher) {
-        return auto(queries, cypher);
-    }
-
     /** Starts work, and returns when it waits for a lock. */
     private <T> Future<T> blocked(Callable<T> work) {
         int before = queries.transactions().waiting();

@@ -22,6 +22,7 @@ import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.TransactionOptions;
 import dev.hedgerow.testsupport.TestStores;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -126,5 +127,25 @@ abstract class TransactionFixture {
                 Map.of(),
                 Optional.empty(),
                 QueryRequest.Limits.INTERACTIVE.withTimeout(Duration.ofSeconds(30)));
+    }
+
+    static String run(GraphTransaction transaction, String cypher) {
+        var all = new ArrayList<List<@Nullable Object>>();
+        var _ = transaction.run(request(cypher), ANN).run(all::addAll);
+        return all.toString();
+    }
+
+    static void commit(GraphTransaction transaction) {
+        transaction.commit(ANN, Duration.ofSeconds(30));
+    }
+
+    final String auto(Queries server, String cypher) {
+        try (var transaction = begin(server, Kind.AUTO_COMMIT, false)) {
+            return run(transaction, cypher);
+        }
+    }
+
+    final String auto(String cypher) {
+        return auto(queries, cypher);
     }
 }
