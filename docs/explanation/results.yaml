@@ -11,43 +11,42 @@ tck:
 
 benchmarks:
   bolt:
-    date: "2027-01-05"
-    commit: "78737ec92"
+    date: "2027-01-09"
+    commit: "41ae303ee"
     peer: Neo4j 2026.08
     command: "./hedgerow bench bolt --neo4j=NEO4J_HOME --python=venv/bin/python  # with neo4j and numpy"
     jit: excluded
     notes: >-
-      Each ratio is a geometric mean, with the best and the worst workload in brackets. Single workloads vary by a third between runs.
-      The small writes win only through the two that index a vector. The other six are at 1.2 to 1.6.
-      The worst batches create nodes and set labels.
+      Each ratio is a geometric mean, with the best and the worst workload in brackets, from one run of the distribution. Single workloads vary by a third between runs.
+      The small writes win through the two that index a vector. The other six are at 0.9 to 1.6.
     rows:
-      - {work: "reads (0.23 to 0.72)", ratio: 0.546, summary: "Reads over Bolt"}
-      - {work: "text and vector search (0.19 to 0.88)", ratio: 0.534}
-      - {work: "small writes (0.22 to 1.60)", ratio: 0.878}
-      - {work: "batches (0.79 to 2.31)", ratio: 1.286, summary: "Batched writes over Bolt"}
-      - {work: "16 concurrent writers (1.15 to 1.93)", ratio: 1.306}
+      - {work: "reads (0.16 to 0.62)", ratio: 0.374, summary: "Reads over Bolt"}
+      - {work: "text and vector search (0.16 to 0.72)", ratio: 0.442}
+      - {work: "small writes (0.25 to 1.62)", ratio: 0.819}
+      - {work: "batches (0.64 to 2.09)", ratio: 1.177, summary: "Batched writes over Bolt"}
+      - {work: "16 concurrent writers (0.91 to 1.52)", ratio: 1.111}
 
   served:
-    date: "2027-01-08"
-    commit: "ae1690726"
+    date: "2027-01-09"
+    commit: "41ae303ee"
     peer: FalkorDB 4.18, synced
     command: "./hedgerow bench served --falkordb=DIRECTORY"
     jit: excluded
     notes: >-
       Each ratio is the server's CPU time for a call, as the geometric mean over the row's workloads, from one run of the distribution, which has no AOT cache. The brackets have Hedgerow's calls per second (more is better), p50 and p99, each divided by FalkorDB's.
-      The code of a few workloads was not fully compiled after the warm-up.
-      Batches range from 0.49 for relationships to 5.0 for new nodes.
+      The code of the concurrent writes was not fully compiled after the warm-up.
+      Batches range from 0.37 for relationships to 2.7 for new nodes.
     rows:
-      - {work: "short reads of one graph (1.83, 0.51, 0.66)", ratio: 0.52, summary: "Short reads"}
-      - {work: "the same over REST (1.35, 0.60, 1.18)", ratio: 0.73}
-      - {work: "short reads over 500 graphs (1.55, 0.60, 0.83)", ratio: 0.62}
-      - {work: "the same over REST (1.08, 0.79, 1.41)", ratio: 0.97}
-      - {work: "reads in managed transactions (1.49, 0.64, 0.90)", ratio: 0.64}
-      - {work: "an aggregation over all nodes (23, 0.04, 0.07)", ratio: 0.04}
-      - {work: "small writes (0.50, 1.96, 2.01)", ratio: 2.96, summary: "Small writes"}
-      - {work: "16 concurrent writers (0.82, 1.09, 1.66)", ratio: 2.53}
-      - {work: "reads with a tenth of writes (1.19, 0.61, 1.49)", ratio: 0.96}
-      - {work: "batches (0.84, 1.19, 1.51)", ratio: 1.28}
+      - {work: "short reads of one graph (1.85, 0.50, 0.74)", ratio: 0.53, summary: "Short reads"}
+      - {work: "the same over REST (1.26, 0.46, 1.50)", ratio: 0.80}
+      - {work: "short reads over 500 graphs (1.84, 0.52, 0.64)", ratio: 0.55}
+      - {work: "the same over REST (0.92, 0.85, 1.69)", ratio: 1.08}
+      - {work: "reads in managed transactions (1.64, 0.56, 0.70)", ratio: 0.59}
+      - {work: "an aggregation over all nodes (16, 0.06, 0.08)", ratio: 0.06}
+      - {work: "small writes (0.40, 2.42, 3.39)", ratio: 3.42, summary: "Small writes"}
+      - {work: "16 concurrent writers (0.54, 2.01, 1.98)", ratio: 4.32}
+      - {work: "reads with a tenth of writes (1.06, 0.65, 2.21)", ratio: 1.03}
+      - {work: "batches (1.04, 0.98, 1.07)", ratio: 1.05}
 
   ladybug:
     date: "2027-01-05"
