@@ -214,8 +214,7 @@ final class NodeJoin {
                     row.location(),
                     named(label, row) + " already exists",
                     "use the mode merge or replace");
-
-        } else {
+        } else if (found.size() == 1) {
             new Edit(label.name(), row).addTo(edits, node.id);
         }
         found.forEach(each -> each.row = Objects.requireNonNullElse(each.row, row));

@@ -181,6 +181,17 @@ final class OpenTableTest {
     }
 
     @Test
+    void rowWithAnAmbiguousKeyCausesNoOtherProblem() {
+        rows("CREATE CONSTRAINT FOR (p:P) REQUIRE p.mail IS UNIQUE");
+        rows("CREATE (:P {id: 1}), (:P {id: 1}), (:P {id: 2, mail: 'a'})");
+
+        Answer refused = load("by=P=id", "node=P=id,mail\n1,a");
+
+        assertThat(refused.json().get("violations").findValuesAsString("problem"))
+                .containsExactly("several nodes match P with id '1'");
+    }
+
+    @Test
     void syncComparesParallelRelationshipsAsAMultisetAndCountsWhatGoesWithANode() {
         ok(
                 load(
