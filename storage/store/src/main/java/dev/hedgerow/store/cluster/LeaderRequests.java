@@ -26,6 +26,12 @@ final class LeaderRequests {
     /** After this time, the server learns the outcomes from the log. */
     private static final Duration PROPOSE_TIMEOUT = Duration.ofSeconds(1);
 
+    /**
+     * The slowest transfer that a request waits for, besides its timeout. A large transaction that
+     * is cut off on its way would be cut off in every attempt.
+     */
+    private static final long BYTES_PER_SECOND_MIN = 2 << 20;
+
     /** A session begins after all entries before it, which can be large or wait for a slow disk. */
     private static final Duration BEGIN_TIMEOUT = Duration.ofSeconds(4);
 
@@ -129,10 +135,13 @@ final class LeaderRequests {
     /** The leader on another server. A request without an answer has an empty result. */
     record Remote(PeerTransport transport, InstanceId member) implements Leader {
         private Optional<MessageReader> ask(MessageWriter request, Duration timeout) {
+            byte[] message = request.message();
+            Duration transfer = Duration.ofSeconds(message.length).dividedBy(BYTES_PER_SECOND_MIN);
             try {
                 return Optional.of(
                         new MessageReader(
-                                transport.request(member, SERVICE, request.message(), timeout)));
+                                transport.request(
+                                        member, SERVICE, message, timeout.plus(transfer))));
             } catch (HedgerowException e) {
                 if (e.failure() == Failure.UNAVAILABLE) {
                     return Optional.empty();
