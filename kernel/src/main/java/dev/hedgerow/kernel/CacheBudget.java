@@ -26,7 +26,10 @@ public enum CacheBudget {
     FRESHNESS(2),
     /** What the merges of reviews would do. */
     EFFECTS(3),
-    /** The next rows of paged differences, the names of nodes, and the ends of relationships. */
+    /**
+     * The next pages of differences and previews, the names of nodes, and the ends of
+     * relationships.
+     */
     DERIVED(10),
     /** The sort keys of graph listings. */
     RANKINGS(3),

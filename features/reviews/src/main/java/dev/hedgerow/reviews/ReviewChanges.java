@@ -65,7 +65,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Pages of what the merge of a review changes. They come from its {@link ReviewIndex}, which is
  * computed once for its commits and decisions. A review that is too large for one has a group for
- * each type and kind of change, and each of its pages computes the merge.
+ * each type and kind of change, and its pages are those of a preview of the merge.
  */
 final class ReviewChanges {
     private static final long CACHE_BYTES = HeapBudget.REVIEWS.bytes();

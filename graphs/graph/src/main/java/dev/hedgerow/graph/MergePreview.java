@@ -53,6 +53,14 @@ public record MergePreview(
 
     /** Returns this preview with only the changes that the predicate accepts. */
     public MergePreview with(Predicate<Change> isListed) {
+        return withLists(changes.stream().filter(isListed).toList(), next, conflicts);
+    }
+
+    /** Returns this preview with other pages of its changes and conflicts. */
+    public MergePreview withLists(
+            List<Change> changePage,
+            Optional<String> nextChanges,
+            List<MergeConflict> conflictPage) {
         return new MergePreview(
                 from,
                 into,
@@ -61,9 +69,9 @@ public record MergePreview(
                 datasets,
                 counts,
                 recreated,
-                changes.stream().filter(isListed).toList(),
-                next,
-                conflicts,
+                changePage,
+                nextChanges,
+                conflictPage,
                 inConflict,
                 violations,
                 digest);

@@ -14,6 +14,7 @@ import dev.hedgerow.store.Tuple;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +30,7 @@ public final class ChangePage {
     private final Optional<Key> after;
     private final TreeMap<Key, Change> kept = new TreeMap<>();
     private Optional<MergePreview.Visitor> visitor = Optional.empty();
+    private BiConsumer<Key, Supplier<Change>> onSelected = (_, _) -> {};
     private long bytes;
 
     /** The first position that did not fit. */
@@ -70,10 +72,19 @@ public final class ChangePage {
             return;
         }
         visit(ref, change);
-        if (!selects(ref, kind, schema)) {
-            return;
+        if (selects(ref, kind, schema)) {
+            addSelected(position(ref), change);
         }
-        Key position = position(ref);
+    }
+
+    /** Passes the changes of all pages of the list to a listener, with their positions. */
+    public void onSelected(BiConsumer<Key, Supplier<Change>> listener) {
+        onSelected = listener;
+    }
+
+    /** Adds a change of the selected type and kind, if its position belongs to the page. */
+    public void addSelected(Key position, Supplier<Change> change) {
+        onSelected.accept(position, change);
         if (after.filter(last -> position.compareTo(last) <= 0).isPresent()
                 || (end != null && position.compareTo(end) >= 0)) {
             return;
@@ -95,7 +106,7 @@ public final class ChangePage {
     }
 
     /** Whether a change belongs to this page or to another one of the same list. */
-    public boolean selects(Ref ref, Change.Kind kind, Schema schema) {
+    private boolean selects(Ref ref, Change.Kind kind, Schema schema) {
         return selection.type().filter(wanted -> !isOf(ref, schema, wanted)).isEmpty()
                 && selection.kind().orElse(kind) == kind;
     }

@@ -62,14 +62,18 @@ final class BulkMerge {
         }
     }
 
-    MergePreview preview(Task task, MergePreview.Page listing, Optional<CommitTimestamp> into) {
+    MergePreview preview(Task task, PreviewPages pages, Optional<CommitTimestamp> into) {
         try (var snapshots = new MergeTarget.Snapshots(graphContext)) {
             MergeTarget target = snapshots.target(task.request().into()).at(graphContext, into);
-            var attempt = new MergeAttempt(graphContext, task, target, listing);
-            try (var changes = attempt.previewed(listing)) {
-                var _ = compute(attempt, new ListedChanges(attempt.sides.rows(), changes), _ -> {});
-                return attempt.preview(changes);
-            }
+            var attempt = new MergeAttempt(graphContext, task, target, pages.listing());
+            return pages.page(attempt, () -> preview(attempt, pages.listing()));
+        }
+    }
+
+    private MergePreview preview(MergeAttempt attempt, MergePreview.Page listing) {
+        try (var changes = attempt.previewed(listing)) {
+            var _ = compute(attempt, new ListedChanges(attempt.sides.rows(), changes), _ -> {});
+            return attempt.preview(changes);
         }
     }
 

@@ -15,16 +15,19 @@ import dev.hedgerow.graph.storage.Sizes;
 import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HeapSize;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.store.Tuple;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -37,6 +40,8 @@ import org.jspecify.annotations.Nullable;
  * resolution, ordered by id.
  */
 final class Conflicts {
+    private static final int CONFLICT_BYTES = 600;
+
     private final boolean isOfBranches;
     private final SideNames names;
     private final RowMapper rowMapper;
@@ -46,6 +51,7 @@ final class Conflicts {
     private final TreeMap<String, ConflictRow> conflicts = new TreeMap<>();
     private final MergePreview.Page listing;
     private final Set<String> used = new HashSet<>();
+    private BiConsumer<String, Supplier<ConflictRow>> onConflict = (_, _) -> {};
     private @Nullable String last;
     private long total;
     private boolean discardsWrites;
@@ -84,6 +90,24 @@ final class Conflicts {
             return row.bytes()
                     + source.map(node -> Sizes.of(node.properties().values())).orElse(0L);
         }
+
+        /** Its approximate heap. The conflict can hold a second copy of the row's values. */
+        long heapBytes() {
+            return CONFLICT_BYTES
+                    + bytes()
+                    + HeapSize.of(
+                            Arrays.asList(
+                                    row.base(),
+                                    row.ours(),
+                                    row.theirs(),
+                                    conflict.id(),
+                                    conflict.problem()));
+        }
+    }
+
+    /** Passes the conflicts of all pages to a listener, with their ids. */
+    void onConflict(BiConsumer<String, Supplier<ConflictRow>> listener) {
+        onConflict = listener;
     }
 
     /** Whether a branch is merged, and not a single commit. */
@@ -123,6 +147,7 @@ final class Conflicts {
         }
         last = id;
         total++;
+        onConflict.accept(id, conflict);
         boolean isListed =
                 listing.conflicts() > 0
                         && listing.after().filter(after -> id.compareTo(after) <= 0).isEmpty()

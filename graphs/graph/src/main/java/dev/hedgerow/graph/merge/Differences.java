@@ -23,6 +23,7 @@ import dev.hedgerow.graph.storage.Ref.EdgeRef;
 import dev.hedgerow.graph.storage.Ref.NodeRef;
 import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.HeapSize;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.store.Key;
@@ -34,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
@@ -46,6 +48,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Differences {
     private static final int SEEN_BYTES = 64;
+    private static final int KEY_BYTES = 40;
 
     private final GraphContext graphContext;
 
@@ -59,6 +62,14 @@ public final class Differences {
             DerivedValues.State to,
             Optional<String> type,
             Optional<Change.Kind> kind) {}
+
+    /**
+     * What a comparison of all changed rows leaves for the following pages, which then read only
+     * their own rows.
+     *
+     * @param counted whether it has reached the last row
+     */
+    private record ReadAhead(Counts counts, boolean counted, Stretch<Key, Key> positions) {}
 
     public Difference between(
             ViewAddress first, ViewAddress second, Difference.Selection selection) {
@@ -84,12 +95,12 @@ public final class Differences {
     /** Empty if the page is not within what was read ahead. */
     private static Optional<Difference> comparePage(
             Pair pair, Difference.Selection selection, ReadAhead ahead) {
-        Optional<List<Key>> positions = ahead.following(selection.position());
+        Optional<SortedMap<Key, Key>> positions = ahead.positions().following(selection.position());
         if (positions.isEmpty()) {
             return Optional.empty();
         }
         var page = new ChangePage(selection);
-        for (var rest = positions.get().iterator(); rest.hasNext() && !page.hasMore(); ) {
+        for (var rest = positions.get().keySet().iterator(); rest.hasNext() && !page.hasMore(); ) {
             Ref ref = ChangePage.ref(rest.next());
             Change change = pair.compare(ref);
             // an erasure that is under way can have removed the row
@@ -97,7 +108,7 @@ public final class Differences {
                 page.add(ref, change.kind(), pair.schemaOf(ref), () -> change);
             }
         }
-        return page.hasMore() || ahead.reachesEnd()
+        return page.hasMore() || (ahead.counted() && ahead.positions().reachesEnd())
                 ? Optional.of(pair.difference(ahead.counts(), ahead.counted(), page))
                 : Optional.empty();
     }
@@ -106,8 +117,12 @@ public final class Differences {
             Pair pair, Difference.Selection selection, DerivedValues.Slot<ReadAhead> slot) {
         var page = new ChangePage(selection);
         var tally = new Counts.Tally();
-        var ahead = new ReadAhead.Builder(selection.position());
+        var ahead =
+                new Stretch<Key, Key>(selection.position(), key -> KEY_BYTES + key.bytes().length);
         boolean isPaged = selection.limit() > 0 && selection.limit() < History.KEYS_MAX;
+        if (isPaged) {
+            page.onSelected((position, _) -> ahead.add(position, () -> position));
+        }
         Ref ref = pair.nextRef(_ -> {});
         for (;
                 ref != null && !(page.hasMore() && pair.seen.size() > History.KEYS_MAX);
@@ -117,14 +132,14 @@ public final class Differences {
             if (change != null) {
                 tally.add(change.key().type(), change.kind());
                 page.add(ref, change.kind(), pair.schemaOf(ref), () -> change);
-                if (isPaged && page.selects(ref, change.kind(), pair.schemaOf(ref))) {
-                    ahead.add(ChangePage.position(ref));
-                }
             }
         }
         if (isPaged && page.hasMore()) {
-            ReadAhead built = ahead.build(tally.counts(), ref == null);
-            slot.keep(built, built.bytes());
+            Counts counts = tally.counts();
+            slot.keep(
+                    new ReadAhead(counts, ref == null, ahead),
+                    ahead.bytes()
+                            + HeapSize.of(List.of(counts.byType(), counts.byType().keySet())));
         }
         return pair.difference(tally.counts(), ref == null, page);
     }

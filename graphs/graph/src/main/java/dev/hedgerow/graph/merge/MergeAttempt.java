@@ -1,10 +1,12 @@
 package dev.hedgerow.graph.merge;
 
+import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.MergeConflict;
 import dev.hedgerow.graph.MergeOutcome;
 import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.WriteOutcome;
+import dev.hedgerow.graph.branch.ChangePage;
 import dev.hedgerow.graph.branch.ValueOrigins;
 import dev.hedgerow.graph.merge.Conflicts.ConflictRow;
 import dev.hedgerow.graph.merge.MergeCommit.MergeAborted;
@@ -14,9 +16,12 @@ import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.Ref.NodeRef;
 import dev.hedgerow.graph.storage.Violations;
+import dev.hedgerow.store.Key;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * One computation of a merge: its states, conflicts and violations. {@link StagedMerge} and {@link
@@ -32,6 +37,7 @@ final class MergeAttempt {
     private final GraphContext context;
     private final ThreeWayMerge threeWay;
     private final Violations violations = new Violations(WriteOutcome.VIOLATIONS_MAX);
+    private BiConsumer<Key, Supplier<Change>> onSelectedChange = (_, _) -> {};
     private boolean hasRows;
 
     /**
@@ -71,9 +77,21 @@ final class MergeAttempt {
                         listing);
     }
 
+    /** See {@link Conflicts#onConflict}. */
+    void onConflict(BiConsumer<String, Supplier<ConflictRow>> listener) {
+        threeWay.conflicts().onConflict(listener);
+    }
+
+    /** See {@link ChangePage#onSelected}. Call it before {@link #previewed}. */
+    void onSelectedChange(BiConsumer<Key, Supplier<Change>> listener) {
+        onSelectedChange = listener;
+    }
+
     /** Lists the joined nodes too, which no write shows. */
     PreviewedChanges previewed(MergePreview.Page listing) {
-        var changes = new PreviewedChanges(context, sides, listing);
+        var page = new ChangePage(listing);
+        page.onSelected(onSelectedChange);
+        var changes = new PreviewedChanges(context, sides, listing, page);
         threeWay.onAbsorbed(changes::addAbsorbed);
         return changes;
     }
@@ -132,11 +150,16 @@ final class MergeAttempt {
     }
 
     private MergeOutcome.Conflicts conflicts() {
-        var ours = new ValueOrigins.State(target.into(), target.ours().top().reader().stamp());
-        List<ConflictRow> listed =
-                threeWay.conflicts().listed().stream().map(this::explained).toList();
         return new MergeOutcome.Conflicts(
-                source.conflictSources(ours).of(listed), threeWay.conflicts().total());
+                describe(threeWay.conflicts().listed()), threeWay.conflicts().total());
+    }
+
+    /**
+     * Completes conflicts for a reader: with their consequences, and the commits of their sides.
+     */
+    List<MergeConflict> describe(List<ConflictRow> conflicts) {
+        var ours = new ValueOrigins.State(target.into(), target.ours().top().reader().stamp());
+        return source.conflictSources(ours).of(conflicts.stream().map(this::explained).toList());
     }
 
     /**

@@ -203,6 +203,7 @@ public final class Merger {
 
     private MergePreview preview(
             Task task, MergePreview.Page listing, Optional<CommitTimestamp> into) {
+        var pages = new PreviewPages(graphContext, task.request(), listing);
         Function<Transaction, MergePreview> small =
                 tx -> {
                     MergeTarget target =
@@ -210,13 +211,13 @@ public final class Merger {
                                     .at(graphContext, into);
                     var attempt = new MergeAttempt(graphContext, task, target, listing);
                     try (var merge = new StagedMerge(graphContext, tx, attempt)) {
-                        return merge.preview(listing);
+                        return pages.page(attempt, () -> merge.preview(listing));
                     }
                 };
         return smallOrLarge(
                 () -> graphContext.store().transact(small),
                 Set.of(Failure.LIMIT_EXCEEDED),
-                () -> large.preview(task, listing, into));
+                () -> large.preview(task, pages, into));
     }
 
     private MergeOutcome merge(

@@ -95,7 +95,8 @@ final class PreviewedChanges implements ChangePage.Sink, AutoCloseable {
     private final Optional<Function<Node, String>> naming;
     private final MessageDigest sha = IdempotencyRecord.newDigest();
 
-    PreviewedChanges(GraphContext context, MergeSides sides, MergePreview.Page listing) {
+    PreviewedChanges(
+            GraphContext context, MergeSides sides, MergePreview.Page listing, ChangePage page) {
         MergeSchemas schemas = sides.schemas();
         isVisible = listing.isVisible();
         listsRecreated = listing.listsRecreated();
@@ -103,7 +104,7 @@ final class PreviewedChanges implements ChangePage.Sink, AutoCloseable {
         ours = sides.ours();
         before = context.rows(schemas.target().version());
         after = schemas.rows();
-        page = new ChangePage(listing);
+        this.page = page;
         datasets = new DatasetChanges(context, ours, sides.theirs(), after);
         if (isVisible) {
             context.history()
