@@ -36,7 +36,7 @@ public record Branch(
     public static final String MAIN = "main";
 
     /**
-     * Whose quotas it uses: the user of its actor, or a token without one
+     * Whose quotas the branch uses: the user behind its actor, or else the actor itself
      * (docs/internals/access.md).
      */
     public String payer() {

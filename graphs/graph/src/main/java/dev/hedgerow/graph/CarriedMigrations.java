@@ -13,7 +13,7 @@ import java.util.Optional;
 
 /**
  * The Cypher migrations whose records a merge or cherry-pick brings into its target. There they
- * count as applied, also to the rows that they have never seen.
+ * count as applied, also to the target's rows, on which they have never run.
  */
 public final class CarriedMigrations {
     private final Graph graph;
@@ -53,7 +53,7 @@ public final class CarriedMigrations {
         return commits.isEmpty();
     }
 
-    /** The files of those that ran without some of the writes in a commit of the target. */
+    /** The files of the migrations that ran on a state which lacks writes of this target commit. */
     public List<String> stale(CommitTimestamp target) {
         return commits.entrySet().stream()
                 .filter(each -> misses(new ViewAddress.AtCommit(each.getValue()), target))
@@ -70,12 +70,12 @@ public final class CarriedMigrations {
             if (e.failure() != Failure.HISTORY_GONE) {
                 throw e;
             }
-            // Nothing shows what it has seen.
+            // Without the history, assume that the migration has missed writes.
             return true;
         }
     }
 
-    /** Such as {@code CREATE INDEX}, which the merge applies to all rows. */
+    /** True for a migration such as {@code CREATE INDEX}, which the merge applies to all rows. */
     private boolean changesOnlySchema(ViewAddress migration) {
         List<Commit> log = graph.log(migration, Optional.empty(), 2);
         return log.getFirst().counts().total() == 0

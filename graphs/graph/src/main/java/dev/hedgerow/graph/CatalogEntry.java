@@ -10,7 +10,7 @@ import java.util.List;
  * @param name unique in its tenant
  * @param created the commit that created it, the first of main
  * @param actor who created it
- * @param hidden the marks of its hidden properties
+ * @param hidden the marks that hide properties, such as {@code Person.salary}
  */
 public record CatalogEntry(
         GraphId id,

@@ -20,7 +20,7 @@ public sealed interface Change {
 
     EntityKey key();
 
-    /** The type of an entity that has one of its states. */
+    /** The type of the changed entity. The change must have its old or its new state. */
     default EntityType type() {
         return switch (this) {
             case OfNode node -> node.after().or(node::before).orElseThrow().type();

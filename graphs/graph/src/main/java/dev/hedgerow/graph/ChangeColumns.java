@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The changes of a statement, whose keys and values can be read apart. A commit sorts all keys
+ * The changes of a statement, whose keys and values can be read separately. A commit sorts all keys
  * before it needs the first value, and a large statement has no object for each change.
  */
 public interface ChangeColumns {
@@ -37,7 +37,7 @@ public interface ChangeColumns {
     /** Whether no row is inserted or deleted. */
     boolean onlyUpdates();
 
-    /** The list itself if it can be read so, or else a view of it. */
+    /** The list itself if it implements this interface, or else a view of it. */
     static ChangeColumns of(List<Change> changes) {
         if (changes instanceof ChangeColumns columns) {
             return columns;

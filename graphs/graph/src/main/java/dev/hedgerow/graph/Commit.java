@@ -32,7 +32,7 @@ public record Commit(
         int schemaVersion,
         Provenance provenance,
         Derivation derivation) {
-    /** A commit that writes constants. */
+    /** A commit without a {@link Derivation}: none of its values is computed from an old one. */
     public Commit(
             CommitTimestamp id,
             String branch,
@@ -59,8 +59,8 @@ public record Commit(
      *
      * @param computed the properties that it has computed from their old values, in any of its
      *     rows. A merge has those of all commits that it brings.
-     * @param identity that of the update which it repeats, as a cherry-pick or a migration does;
-     *     negated if it takes that update back; 0 if it is an update of its own
+     * @param identity identifies the update that the commit repeats, as a cherry-pick or a
+     *     migration does; negated if it takes that update back; 0 if it is an update of its own
      */
     public record Derivation(Set<String> computed, long identity) {
         public static final Derivation NONE = new Derivation(Set.of(), 0);
@@ -68,7 +68,9 @@ public record Commit(
         /** Stands for all properties, and so for more than {@link #NAMES_MAX}. */
         public static final String ALL = "*";
 
-        /** In place of a name: some rows can have got a constant for a computed property. */
+        /**
+         * Among the names, marks that some rows can have got a constant for a computed property.
+         */
         private static final String MIXED = "=";
 
         private static final int NAMES_MAX = 100;
@@ -92,7 +94,7 @@ public record Commit(
             return names;
         }
 
-        /** The {@link #computed} of a commit that stands for these. */
+        /** The {@link #computed} of one commit that combines these commits. */
         public static Set<String> squashed(Collection<Derivation> commits) {
             var names = new HashSet<String>();
             commits.forEach(each -> names.addAll(each.computed));
@@ -101,7 +103,7 @@ public record Commit(
                     : mixed(names);
         }
 
-        /** Whether each value that it has given a property is computed. */
+        /** Whether the commit has computed the property in every row in which it has set it. */
         public boolean onlyComputes(String property) {
             return computes(property) && !computed.contains(MIXED);
         }
@@ -110,7 +112,9 @@ public record Commit(
             return computed.contains(property) || computed.contains(ALL);
         }
 
-        /** That of a commit which repeats the one with this derivation and id, or takes it back. */
+        /**
+         * The derivation of a commit that repeats or undoes the commit with this derivation and id.
+         */
         public Derivation repeated(CommitTimestamp id, boolean isUndone) {
             long original = identity == 0 ? id.value() : identity;
             return new Derivation(computed, isUndone ? -original : original);

@@ -128,7 +128,7 @@ public record Dataset(String name, List<Table> tables) {
      * @param weight how much attention it needs
      */
     public record Consequence(String sentence, Weight weight, Subject subject) implements HeapSize {
-        /** Whose hidden rows change. */
+        /** The kind of system rows that the merge changes. */
         public enum Subject {
             IMPORT,
             MIGRATION,

@@ -7,9 +7,8 @@ import dev.hedgerow.kernel.GraphId;
 import java.util.Optional;
 
 /**
- * What requests have computed from the commits of graphs, and later requests would have to compute
- * again. All values share {@link CacheBudget#DERIVED}, and an erasure drops those of its graph on
- * every server. Thread-safe.
+ * A cache of values that requests compute from the commits of graphs. All values share {@link
+ * CacheBudget#DERIVED}, and an erasure drops those of its graph on every server. Thread-safe.
  */
 public final class DerivedValues {
     /** The size of the largest value that is kept. */
@@ -25,7 +24,7 @@ public final class DerivedValues {
 
     private long erasures;
 
-    /** A commit as it is between two erasures. Unlike a lineage, it holds no ancestors. */
+    /** Identifies a commit in one erasure epoch. Unlike a lineage, it references no ancestors. */
     public record State(long branch, long commit, int schemaVersion, long epoch) {
         public static State of(Commit.Lineage lineage) {
             return new State(
@@ -41,7 +40,8 @@ public final class DerivedValues {
     private record Kept(Object value, long bytes) {}
 
     /**
-     * The place of one value. Get it before computing the value.
+     * The cache slot of one value. Get it before computing the value, so that an erasure in between
+     * keeps the value out of the cache.
      *
      * @param name tells the values of one graph and type apart, by {@code equals}
      */
@@ -61,7 +61,7 @@ public final class DerivedValues {
         }
     }
 
-    /** The place of one value, for one request. */
+    /** The access of one request to one cached value. */
     public final class Slot<V> {
         private final Key key;
         private final Class<V> type;

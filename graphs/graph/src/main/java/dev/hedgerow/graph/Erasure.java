@@ -63,7 +63,10 @@ public final class Erasure {
                 .orElse(true);
     }
 
-    /** Whether it erases a {@link NodeSelection}, whose {@link #mentions} can outlast its rows. */
+    /**
+     * Whether it erases a {@link NodeSelection}. Texts can {@linkplain #mentions mention} such
+     * nodes even if no row is left.
+     */
     public boolean isOfSelection() {
         return eraser.subject().flatMap(Subject::batch).isPresent();
     }
@@ -166,7 +169,10 @@ public final class Erasure {
         return eraser.finish(tx, actor, upTo);
     }
 
-    /** The rows, which fail with ROWS_INVALID at one that would create an erased node again. */
+    /**
+     * Wraps the rows in an iterator that fails with ROWS_INVALID at a row that would create an
+     * erased node again.
+     */
     public Iterator<Row> withoutErased(String branch, Iterator<Row> rows) {
         return ReturningNodes.refusing(graph, branch, rows);
     }

@@ -10,7 +10,7 @@ public final class ExportedMigrations {
 
     /**
      * Whether a branch should get the migration records of an export that it is about to load: it
-     * has no rows, and only the first of these migrations.
+     * has no rows, and its own migrations are a proper prefix of these.
      */
     public static boolean areAdopted(Graph graph, String branch, List<AppliedMigration> records) {
         if (records.isEmpty()) {

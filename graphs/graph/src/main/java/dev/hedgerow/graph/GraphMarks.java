@@ -30,7 +30,10 @@ public final class GraphMarks {
         this.marks = graphs.hidden();
     }
 
-    /** It covers the schema versions that exist now, so call it after choosing what to read. */
+    /**
+     * The hidden properties of a graph. The result covers only the schema versions that exist now,
+     * so call it after choosing what to read.
+     */
     public HiddenProperties of(GraphId graph) {
         try (var now = store.snapshot()) {
             return marks.of(now, graph);

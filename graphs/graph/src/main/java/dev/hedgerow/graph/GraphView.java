@@ -201,8 +201,9 @@ public final class GraphView implements AutoCloseable {
     }
 
     /**
-     * Splits the commits that a merge into this view brings at their merges of the target, oldest
-     * first. Beyond {@code max} rounds, the oldest ones count as one.
+     * Groups the commits that a merge would bring into this view, oldest first. A new round begins
+     * wherever the source branch has merged the target. Beyond {@code max} rounds, the oldest ones
+     * count as one.
      */
     public List<MergePreview.Round> rounds(MergeRequest merge, int max) {
         return MissingCommits.rounds(context, merge, branchOverlay, max);

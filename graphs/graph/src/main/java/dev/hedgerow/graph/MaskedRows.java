@@ -51,7 +51,10 @@ public record MaskedRows(HiddenProperties hidden) {
         return Optional.of(masked).filter(each -> !each.oldValues().equals(each.newValues()));
     }
 
-    /** The message of a commit can quote values, so a reader gets only those of its own. */
+    /**
+     * The message of a commit can quote values, so a reader gets only the messages of its own
+     * commits.
+     */
     public static String message(Commit commit, String reader) {
         return commit.actor().equals(reader) ? commit.message() : "";
     }

@@ -265,7 +265,7 @@ public record MergeRequest(
 
         /**
          * Applies the differences of both sides to a number. As the choice for all conflicts, it
-         * leaves the others open.
+         * leaves those that it cannot sum unresolved.
          */
         record Sum() implements Choice {}
 

@@ -6,7 +6,7 @@ import java.util.Map;
 /**
  * The rows of an erasure, by the schema of main.
  *
- * @param rows nodes go with their relationships
+ * @param rows the rows to erase; a node is erased with its relationships
  * @param earlier rows that stay, with the properties that keep only their present value on main
  * @param texts messages and reviews that contain one of them are erased too
  * @param mayReturn whether imports and pushes may create the nodes again

@@ -37,8 +37,8 @@ import java.util.function.Predicate;
  * the other commit can be older than the retention.
  *
  * <p>A type or property that only the view has is empty, or has its filler, in all rows that the
- * path does not list. That is false across a conversion and back across a drop, so there all rows
- * of that type count as changed.
+ * path does not list. This does not hold if the path crosses a conversion, or goes back across a
+ * drop, so then all rows of that type count as changed.
  */
 public final class CommitPath {
 

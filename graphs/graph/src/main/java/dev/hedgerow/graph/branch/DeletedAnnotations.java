@@ -15,14 +15,14 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Counts the values and relationships of other writers that a source's commit on main deletes with
- * their rows, and reports them in its message. The writer of the commit counts, so a concurrent
- * annotation is never missed. Not thread-safe.
+ * Counts the <i>annotations</i>, the values and relationships of other writers, that a source's
+ * commit on main deletes with their rows, and reports them in its message. The count is part of the
+ * commit, so it never misses a concurrent annotation. Not thread-safe.
  */
 public final class DeletedAnnotations {
     private static final int NAMES_MAX = 10;
 
-    /** Empty unless this is such a commit. */
+    /** The source's properties by type; empty unless a source commits to main. */
     private final Map<String, List<String>> owned;
 
     private final Map<String, Long> values = new TreeMap<>();
@@ -53,7 +53,7 @@ public final class DeletedAnnotations {
         }
     }
 
-    /** Adds the report to the message of the commit, if it has deleted any. */
+    /** Adds the report to the message of the commit, if it has deleted annotations. */
     public CommitCodec.Head report(CommitCodec.Head head, Counts counts) {
         if (owned.isEmpty()) {
             return head;

@@ -36,8 +36,8 @@ import org.jspecify.annotations.Nullable;
  * <p>The source writes through the same paths as everyone: mutations, loads and merges. It is known
  * by its {@link CommitPolicy}.
  *
- * <p>Only main stores it, and there it binds every commit. On other branches it binds {@linkplain
- * #ofWrites direct writes}, so that they fail before their merge does.
+ * <p>Only main stores the ownership, and enforces it for every commit. Other branches enforce it
+ * for {@linkplain #ofWrites direct writes}, so that they fail before their merge does.
  */
 public final class Ownership {
     /** Stands for all types and the schema, in a clone. No type has an empty name. */

@@ -82,7 +82,7 @@ public final class ValueOrigins implements AutoCloseable {
      * @param values null for a row that does not exist
      * @param writer see {@link History#lastChange}; empty for a row that does not exist and has no
      *     tombstone
-     * @param isOfSchema whether the writer has changed only the schema through which it is read
+     * @param isOfSchema whether that commit has changed only the schema, and not the stored row
      */
     private record Version(
             @Nullable Map<Integer, Object> values,

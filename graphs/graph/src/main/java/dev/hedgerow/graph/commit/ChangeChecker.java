@@ -171,7 +171,10 @@ public final class ChangeChecker implements AutoCloseable {
         return change.exists() ? change.row() : null;
     }
 
-    /** The rules of labels, and the entries of indexes. Other rows are not decoded. */
+    /**
+     * Checks label rules and unique values, and updates indexes. A row of a type without any of
+     * them is not decoded.
+     */
     private void checkValues(RowChange change) {
         TypeRowCodec type = change.type().rows();
         // Few rows are invalid, and only these need the text of their location.
@@ -200,7 +203,10 @@ public final class ChangeChecker implements AutoCloseable {
         }
     }
 
-    /** Most rows of a commit have the names of the row before, which were checked then. */
+    /**
+     * Most rows have the labels and property names of the previous row, so these are not checked
+     * again.
+     */
     private boolean isValid(TypeRowCodec type, Map<Integer, Object> values) {
         OpenRow row = OpenRow.of(values);
         if (lastValid != null && row.hasNamesOf(lastValid, lastNames)) {

@@ -27,7 +27,9 @@ final class ChangedNodes implements AutoCloseable {
     /** The stored nodes that were read by key, which other relationships need not read again. */
     private final Set<Key> found = new HashSet<>();
 
-    /** A value is the state. That of a new node continues with its source location. */
+    /**
+     * A value is one of the three states above. {@link #NEW} is followed by the source location.
+     */
     private final SortedRecords records;
 
     ChangedNodes(TargetBranch target, LoadRequest.Limits limits, CheckOptions options) {

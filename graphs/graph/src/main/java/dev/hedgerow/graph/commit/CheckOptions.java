@@ -22,7 +22,8 @@ import java.util.function.Supplier;
  *     relationship
  * @param seenNodes whether the writer vouches for the stored node with this key, which is then not
  *     read
- * @param byTarget present if the writer has found all ends, and has its relationships in this order
+ * @param byTarget present if the writer has verified the ends of all relationships, and can list
+ *     them in the order of their targets
  */
 public record CheckOptions(
         boolean isDirect,
@@ -35,7 +36,7 @@ public record CheckOptions(
         return of(true, NewRules.NONE);
     }
 
-    /** For changes that are complete: those of a merge, a revert or an erasure. */
+    /** For a merge, a revert or an erasure, whose changes already include the retired ids. */
     public static CheckOptions derived(NewRules rules) {
         return of(false, rules);
     }

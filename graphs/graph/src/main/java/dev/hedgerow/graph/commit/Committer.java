@@ -127,7 +127,7 @@ public final class Committer {
         }
     }
 
-    /** Changes that change nothing make no commit, and get the head as theirs. */
+    /** Commits the changes. If they have no effect, it makes no commit and reports the head. */
     public WriteOutcome commit(CommitRequest request, Attempt attempt) {
         long pause = 0;
         for (int pauses = 0; ; pauses++) {

@@ -34,7 +34,7 @@ final class EndpointCheck implements AutoCloseable {
     /** From {@link TargetType#byTarget} to the kind of the change and its source location. */
     private final ExternalSorter incoming;
 
-    /** Those of the added relationships. */
+    /** The types of the added relationships, in order. */
     private final List<TargetType> types = new ArrayList<>();
 
     private @Nullable Pass bySource;
@@ -150,7 +150,7 @@ final class EndpointCheck implements AutoCloseable {
         private final EdgeType type;
         private final boolean isSource;
 
-        /** Where that end begins in a key. */
+        /** The offset of the source or target in a key. */
         private final int offset;
 
         private final boolean hasEnds = options.byTarget().isPresent();

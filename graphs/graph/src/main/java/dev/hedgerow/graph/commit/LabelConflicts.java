@@ -39,7 +39,7 @@ final class LabelConflicts {
 
     private List<String> lastLabels = List.of();
 
-    /** Collects what a writer names for the rows of one type. */
+    /** Collects the conflict keys that a commit writes for the rows of one type. */
     LabelConflicts(TypeRowCodec rows) {
         this.rows = rows;
     }
@@ -63,8 +63,8 @@ final class LabelConflicts {
     }
 
     /**
-     * Names the labels that a changed row had or has, and the indexed values that it has got. A
-     * statement that has sought a value which a row keeps has read that row.
+     * Adds the keys of a changed row's old and new labels, and of its new indexed values. An
+     * unchanged value needs none, because a statement that has searched for it has read the row.
      */
     void add(RowChange change) {
         OpenRow before = row(change.before());

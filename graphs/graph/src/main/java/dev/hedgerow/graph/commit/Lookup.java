@@ -5,6 +5,6 @@ import java.util.Optional;
 
 /** Finds stored entries below a prefix. Keys must be requested in ascending order. */
 interface Lookup {
-    /** The entry whose key continues with a part of an array. */
+    /** The entry whose key is the prefix followed by {@code encoded[from, to)}. */
     Optional<Entry> get(byte[] encoded, int from, int to);
 }

@@ -47,7 +47,10 @@ public final class ReadCheck {
     /** A larger read set is a read of all rows for the store, which bounds its conflict ranges. */
     private static final int CONFLICTS_MAX = 50_000;
 
-    /** After more changes of others, a commit reads the rows that it writes from the store. */
+    /**
+     * The most keys of concurrent commits to collect. Beyond that, a commit reads the rows that it
+     * writes from the store.
+     */
     private static final int CHANGED_MAX = 10_000;
 
     private final CommitTimestamp at;

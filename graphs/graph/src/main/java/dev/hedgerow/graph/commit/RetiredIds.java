@@ -20,7 +20,7 @@ final class RetiredIds implements AutoCloseable {
     private final ExternalSorter ids;
 
     /**
-     * @param isActive false if the changes already have all such rows
+     * @param isActive false if the changes already include the rows that mark retired ids
      */
     RetiredIds(TargetBranch target, LoadRequest.Limits limits, boolean isActive) {
         this.target = target;

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class SortedRecords implements AutoCloseable {
     private static final int KEPT_BYTES_MAX = 1 << 20;
 
-    /** The objects of a record in memory. */
+    /** The heap overhead of a record, besides its key and value. */
     private static final int RECORD_BYTES = 64;
 
     private final Path folder;

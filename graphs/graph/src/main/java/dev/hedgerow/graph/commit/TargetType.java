@@ -63,8 +63,8 @@ public final class TargetType {
     }
 
     /**
-     * The {@linkplain SortKeys key by target} of a relationship whose sort key is a part of an
-     * array.
+     * The {@linkplain SortKeys key by target} of the relationship whose sort key is {@code
+     * key[begin, end)}.
      */
     public byte[] byTarget(byte[] key, int begin, int end) {
         int from = begin + sortPrefix.length;

@@ -12,7 +12,9 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Buffers a commit for one transaction, whose checks so read only the state before it. */
+/**
+ * Buffers a commit for one transaction, so that its checks read only the state before the commit.
+ */
 public final class TransactionSink implements ChangeSink {
     /** The size of a key without the row's own key: graph, branch, kind, type and version. */
     private static final int KEY_BYTES = 56;
@@ -42,7 +44,7 @@ public final class TransactionSink implements ChangeSink {
     }
 
     /**
-     * @param bytesMax more make it throw {@link TooLarge}
+     * @param bytesMax the size beyond which the sink throws {@link TooLarge}
      */
     public TransactionSink(BranchOverlay state, long bytesMax) {
         this.state = state;

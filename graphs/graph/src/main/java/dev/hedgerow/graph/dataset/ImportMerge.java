@@ -500,7 +500,8 @@ final class ImportMerge implements AutoCloseable {
         if (theirs.equals(row.base()) && returnsWithEnd(row)) {
             result = theirs;
         }
-        // The resolution that restores its end must not make its own resolution an unknown one.
+        // If another resolution restores an end, the conflict of this relationship is still raised,
+        // so that its resolution is not rejected as unknown.
         if (row.imported == null
                 && !row.isInGraph()
                 && (lacksEnd(row) || (returnsWithEnd(row) && conflicts.isResolved(row.ref())))) {

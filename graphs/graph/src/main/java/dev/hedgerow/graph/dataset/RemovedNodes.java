@@ -7,8 +7,8 @@ import java.util.Arrays;
 import java.util.zip.CRC32C;
 
 /**
- * The nodes that a sync removes, as 64-bit hashes, because there can be millions. A collision only
- * keeps a conflict from offering a side.
+ * The nodes that a sync removes, as 64-bit hashes, because there can be millions. At worst, a
+ * collision makes a conflict offer one resolution fewer.
  */
 final class RemovedNodes {
     private final MemoryReservation memory;

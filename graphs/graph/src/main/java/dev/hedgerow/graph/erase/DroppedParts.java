@@ -112,7 +112,10 @@ final class DroppedParts {
         return forms;
     }
 
-    /** The same under its newest name, with the dropped properties that it was computed from. */
+    /**
+     * All forms of a property, found by its newest name, and those of the dropped properties from
+     * which it was computed.
+     */
     Set<PropertyRef> forms(PropertyRef property) {
         EntityType last = newestWith(property);
         var forms = new ArrayList<>(named(property));

@@ -33,12 +33,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The {@link Subject.Earlier} values in one pass. A version keeps a value only if main has the same
- * now, and gets a null otherwise. Main is read after the timestamp of the pass, so no pass changes
- * the present value.
+ * Erases the {@link Subject.Earlier} values during one pass over the stored versions. A version
+ * keeps a value only if main has the same now, and gets a null otherwise. Main is read after the
+ * timestamp of the pass, so no pass changes the present value.
  */
 final class EarlierValues {
-    /** That one transaction remembers. */
+    /** The most erased values that one transaction records. */
     private static final int VALUES_MAX = 1_000;
 
     private final GraphContext graph;
@@ -46,7 +46,7 @@ final class EarlierValues {
     private final StoredRows stored;
     private final Map<Ref, Subject.Earlier> selected = new LinkedHashMap<>();
 
-    /** By the number or name of a property. */
+    /** The selected values that each row has on main, by the number or name of the property. */
     private final Map<Ref, Map<?, ?>> present = new HashMap<>();
 
     /** The entries of indexes and unique constraints that the changed versions still have. */
@@ -199,7 +199,10 @@ final class EarlierValues {
         return remaining;
     }
 
-    /** Keeps imports from setting the values again, or else lifts the earlier bans of the rows. */
+    /**
+     * Bans imports from setting the erased values again, or with {@code mayReturn} lifts the rows'
+     * bans.
+     */
     void remember(boolean mayReturn) {
         for (Ref row : selected.keySet()) {
             if (mayReturn) {
@@ -230,7 +233,7 @@ final class EarlierValues {
                         });
     }
 
-    /** The strings that go. */
+    /** The strings in the erased values. */
     Stream<String> strings() {
         return selected.keySet().stream()
                 .flatMap(row ->

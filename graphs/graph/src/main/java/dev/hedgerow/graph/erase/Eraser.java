@@ -107,7 +107,8 @@ public final class Eraser {
     }
 
     /**
-     * A repetition completes what an earlier erasure of a node has left, such as a locked archive.
+     * Whether this erasure has removed versions, or an earlier one has erased one of its nodes. It
+     * must then run even without rows, to complete what is left, such as a locked archive.
      */
     private boolean hasBegun(Subject subject) {
         try (var now = graph.store().snapshot()) {
@@ -222,7 +223,10 @@ public final class Eraser {
         }
     }
 
-    /** Before the rows go, from which the ids of later imports are derived. */
+    /**
+     * Bans imports and pushes from creating the nodes again, or lifts that ban. It must run before
+     * the rows are erased, because it derives ids from their values.
+     */
     private void remember(Subject subject, StoredRows stored) {
         TypeHistory schemas = schemas();
         RowMapper rows = graph.rows(schemas.versions().getLast().version());
@@ -321,7 +325,10 @@ public final class Eraser {
         return true;
     }
 
-    /** The rows of each commit that deletes them, after a check that every branch allows it. */
+    /**
+     * Groups the rows into one list for each deleting commit, and checks that every branch allows
+     * the deletions.
+     */
     private List<List<Ref>> deletable(Subject subject) {
         List<Ref> all =
                 Stream.<Ref>concat(subject.nodes().stream(), subject.edges().stream()).toList();

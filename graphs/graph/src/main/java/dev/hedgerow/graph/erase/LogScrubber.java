@@ -39,7 +39,7 @@ final class LogScrubber {
     private final String ownMessage;
     private boolean hasFound;
 
-    /** Whether the present entry lists a row that loses earlier values. */
+    /** Whether the current log entry lists a row that loses earlier values. */
     private boolean hasChangedValues;
 
     LogScrubber(

@@ -45,12 +45,12 @@ final class Occurrences {
     private final Map<String, Places> places = new LinkedHashMap<>();
     private final Set<Ref> relationships = new HashSet<>();
 
-    /** Those that changed the subject, and so lose their messages. */
+    /** The commits that changed an erased row, and so lose their messages. */
     private final Set<CommitTimestamp> commits = new HashSet<>();
 
     /**
-     * The places of one value. Those after the first ones count once for each branch that has a
-     * version of them, so that they need no memory.
+     * Where one value occurs. Only the first places are kept; a later one is counted once for each
+     * branch that has a version of it.
      */
     private static final class Places {
         final Map<Object, String> first = new LinkedHashMap<>();
@@ -215,7 +215,9 @@ final class Occurrences {
         return places.computeIfAbsent(value, _ -> new Places());
     }
 
-    /** By number, with those that were dropped; in an open graph by name. */
+    /**
+     * The values of a version by property number, dropped ones included; in an open graph by name.
+     */
     private Map<?, ?> properties(Ref row, byte[] version) {
         TypeRowCodec codec = schemas.newest(graph, row.type()).of(row);
         return codec.isOpen()
@@ -231,7 +233,7 @@ final class Occurrences {
                 .orElse("?");
     }
 
-    /** In an open graph, its label or type with its element id. */
+    /** The key of a row; in an open graph, its label or type with its element id. */
     private String name(Ref row) {
         RowMapper rows = schemas.newest(graph, row.type());
         return stored.of(row)

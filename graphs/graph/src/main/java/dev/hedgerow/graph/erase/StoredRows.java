@@ -30,17 +30,17 @@ final class StoredRows {
         }
     }
 
-    /** Main comes first. */
+    /** The key spaces of all branches, beginning with main. */
     List<BranchKeys> spaces() {
         return spaces;
     }
 
-    /** By key, and then newest first. */
+    /** The versions in a range, ordered by key, and then newest first. */
     Stream<Version> versions(KeyRange keys) {
         return StreamSupport.stream(graph.store().versions().scan(keys, upTo).spliterator(), false);
     }
 
-    /** Without deletions. */
+    /** The versions in a range of each branch, without deletions. */
     Stream<Version> rows(Function<BranchKeys, KeyRange> keys) {
         return spaces.stream()
                 .flatMap(space -> versions(keys.apply(space)))

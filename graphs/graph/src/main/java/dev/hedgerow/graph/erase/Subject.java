@@ -80,7 +80,7 @@ public record Subject(
                 false);
     }
 
-    /** With what a search of the history has found. */
+    /** A copy with the nodes, values, words and notes that a search of the history has found. */
     Subject with(
             Collection<NodeRef> allNodes,
             List<Earlier> allEarlier,

@@ -118,7 +118,7 @@ public final class Traces {
         return subject.batch().map(Subject.Batch::isFirst).orElse(true);
     }
 
-    /** Whether single rows go, or their earlier values. */
+    /** Whether single rows, or their earlier values, are erased. */
     boolean hasKeys() {
         return !rows.isEmpty() || !changed.isEmpty();
     }
@@ -133,7 +133,7 @@ public final class Traces {
         return changed.contains(row);
     }
 
-    /** False if only properties go, from all rows. */
+    /** False if the erasure only removes properties from all rows. */
     boolean hasRows() {
         return hasKeys() || !subject.types().isEmpty();
     }

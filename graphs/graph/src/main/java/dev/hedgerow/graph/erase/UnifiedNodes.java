@@ -109,7 +109,10 @@ final class UnifiedNodes {
                                 }));
     }
 
-    /** What a version has written, or can have deleted, if that has unique values. */
+    /**
+     * The row that a version has written, or for a deletion all rows that the node has had; only
+     * those with unique values.
+     */
     private Stream<OpenRow> states(Version version) {
         NodeRef node = GraphKeys.node(version.key());
         return (StoredRows.isRow(version) ? version.value().stream() : stored.of(node))
@@ -117,7 +120,7 @@ final class UnifiedNodes {
                 .filter(row -> uniques.stream().anyMatch(rule -> rule.values(row).isPresent()));
     }
 
-    /** Whether it got another id because a different node has the old one. */
+    /** Whether a node got another id because a different node has the old one. */
     private static boolean isSeparated(OpenRow before, OpenRow after) {
         return after.id().equals(OpenRow.separatedId(before.id(), before.identity(), List.of()));
     }

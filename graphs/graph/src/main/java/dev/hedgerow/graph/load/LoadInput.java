@@ -157,7 +157,7 @@ final class LoadInput implements AutoCloseable {
         progress();
     }
 
-    /** The sorter that has the rows for a state, unless a list or the plan has them. */
+    /** The sorter with the rows to load into a snapshot; empty if {@link #sorted} has them. */
     Optional<LoadSorter> sorter(BranchSnapshot branch, Violations violations) {
         if (plan.isPresent()) {
             var _ = plan.get().prepare(branch);
@@ -184,7 +184,9 @@ final class LoadInput implements AutoCloseable {
         return kept.iterator();
     }
 
-    /** Whether the rows are computed from a state, and so hold only for its head. */
+    /**
+     * Whether the rows are computed from a snapshot, and so are valid only while the head stays.
+     */
     boolean dependsOnHead() {
         return tables.isPresent() || plan.isPresent();
     }
@@ -221,7 +223,10 @@ final class LoadInput implements AutoCloseable {
         return plan.flatMap(LoadPlan::migration).map(Schemas.Plan::result);
     }
 
-    /** Begins a check of the rows. The result must see each change, for {@link #reported}. */
+    /**
+     * Resets the count of deletions for {@link #reported}, and returns the consumer that must get
+     * each change.
+     */
     Consumer<RowChange> counter() {
         deleted = new Counts.Tally();
         return change -> {

@@ -136,8 +136,8 @@ public final class Loader {
     }
 
     /**
-     * Empty if the changes are too large, or if other commits keep coming before those that depend
-     * on the head.
+     * Commits the load in one transaction. Empty if it is too large, or if its rows depend on the
+     * head and other commits move the head in every attempt.
      */
     private Optional<WriteOutcome> inTransaction(LoadInput input) {
         int attempts = input.isLarge ? 0 : input.plan.isEmpty() ? TABLE_ATTEMPTS : 1;
@@ -165,7 +165,7 @@ public final class Loader {
             var violations = new LoadViolations(VIOLATIONS_MAX);
             Optional<LoadSorter> sorter = input.sorter(open, violations);
             if (!violations.isEmpty()) {
-                // The other problems come from the same state, in which the join has failed.
+                // The join has failed. Check the rows on the same snapshot, to report all problems.
                 var _ =
                         check(
                                 input,

@@ -141,7 +141,7 @@ final class RowBackfill {
         }
     }
 
-    /** Does the whole task, or nothing that counts as progress if the branch is written to. */
+    /** Does the whole task in one pass. After a concurrent write, it records no progress. */
     private Page.Written sorted(Page.Sortable next, SchemaMigrationResult.Progress progress) {
         sortedTask = next.task();
         long rows = 0;
@@ -171,7 +171,7 @@ final class RowBackfill {
                                 });
             }
         } catch (SortedBackfill.Outdated _) {
-            // The pages take over.
+            // The task starts again, page by page.
         }
         return new Page.Written(rows, next.rows() + rows, next.total());
     }
@@ -259,7 +259,7 @@ final class RowBackfill {
         return count;
     }
 
-    /** Whether a writer that backfills have overtaken is waiting for its turn. */
+    /** Whether a writer has asked for a pause, after conflicts with a backfill. */
     private boolean isPaused(Transaction tx, BranchKeys space) {
         return tx.get(space.migrationPause())
                 .filter(until -> Transaction.counter(until) > context.store().time().toEpochMilli())

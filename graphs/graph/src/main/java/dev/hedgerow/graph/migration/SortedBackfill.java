@@ -35,7 +35,7 @@ import java.util.function.Predicate;
  * own. Each transaction depends only on the branch being as in the snapshot.
  *
  * <p>The first commit of a writer ends the attempt, and {@code RowBackfill} does the type in pages.
- * It finds the entries that are there by then, which writers have kept true like their own.
+ * The entries written so far stay valid, because writers maintain them like any other.
  */
 final class SortedBackfill implements UniqueCheck.Index {
     private static final int BATCH_BYTES = 1 << 20;
@@ -102,7 +102,7 @@ final class SortedBackfill implements UniqueCheck.Index {
     /**
      * Checks all rows, writes their entries, and returns the number of rows.
      *
-     * @param last joins the last transaction, and gets that number
+     * @param last runs in the last transaction, and gets the number of rows
      * @throws Outdated after a write to the branch
      * @throws HedgerowException SCHEMA_INVALID with the first rows that prevent the change
      */

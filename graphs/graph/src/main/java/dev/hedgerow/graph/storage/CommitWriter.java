@@ -68,7 +68,10 @@ public record CommitWriter(GraphContext context, Transaction tx, BranchKeys spac
                 .map(ref -> new ChangedKey(Change.Kind.INSERTED, ref));
     }
 
-    /** Each branch that runs a migration makes the same update. */
+    /**
+     * Adds the commit's derivation. A migration has the same identity on every branch, so that
+     * merges apply its update once.
+     */
     private static Head derived(Head head, CommitPolicy policy) {
         if (policy.migration().isEmpty() && policy.computed().isEmpty()) {
             return head;

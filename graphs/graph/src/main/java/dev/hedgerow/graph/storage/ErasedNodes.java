@@ -84,7 +84,7 @@ public final class ErasedNodes {
         return key.hash(bytes, 0, bytes.length);
     }
 
-    /** What to do about such a node. */
+    /** The advice for a write that would create an erased node again. */
     public static String fix(EntityKey node) {
         return "leave it out, or let an administrator run 'hedgerow erase --allow-return' for "
                 + node;

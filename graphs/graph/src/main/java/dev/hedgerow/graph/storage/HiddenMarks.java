@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 
 /** Finds what the marks of a graph hide, from all versions of its schema. Thread-safe. */
 public final class HiddenMarks {
-    /** The field of the catalog entry. */
+    /** The field of the catalog entry that has the marks. */
     public static final String FIELD = "hidden";
 
     private static final int GRAPHS_MAX = 1_000;

@@ -46,7 +46,7 @@ public final class MigrationRecords {
         return all;
     }
 
-    /** The same with the commits that wrote their records. */
+    /** The migrations of a state, each with the commit that wrote its record. */
     public static Map<Migration, CommitTimestamp> commits(BranchOverlay state) {
         var all = new LinkedHashMap<Migration, CommitTimestamp>();
         for (Reader.Entry row : state.scan(space -> space.rows(Schema.MIGRATION))) {

@@ -58,7 +58,7 @@ public sealed interface Ref {
         };
     }
 
-    /** The reference of a changed entity that has its values. */
+    /** The reference of a changed entity. The change must have its old or its new state. */
     static Ref of(Change change) {
         return of(change.type(), change.key());
     }

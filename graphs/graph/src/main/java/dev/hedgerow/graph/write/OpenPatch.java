@@ -48,7 +48,7 @@ public final class OpenPatch {
         }
         OpenRow old = OpenRow.of(stored);
         var all = new LinkedHashMap<Integer, @Nullable Object>(given);
-        // A relationship has its type there.
+        // For a relationship, LABELS has the type, which is not a list.
         if (given.get(OpenRow.LABELS) instanceof List<?> labels) {
             all.put(
                     OpenRow.LABELS,

@@ -67,7 +67,7 @@ public final class StatementWriter {
     /** In place of the index of a change: a row that was written without effect. */
     private static final int UNCHANGED = -1;
 
-    /** The copies of a row's key that a transaction holds, with their objects. */
+    /** The heap of the copies of a row's key that a transaction holds. */
     private static final int BUFFERED_BYTES = 256;
 
     private final GraphContext context;

@@ -84,7 +84,10 @@ public record TypedRow(
         return values;
     }
 
-    /** The same, and reports a row that an {@link OpenPatch} makes exceed its limits. */
+    /**
+     * Like {@link #updated}, but also reports a row that an {@link OpenPatch} makes exceed its
+     * limits.
+     */
     public static Map<Integer, Object> applied(
             RowCheck check,
             Map<Integer, Object> stored,

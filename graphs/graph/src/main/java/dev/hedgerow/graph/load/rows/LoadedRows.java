@@ -71,7 +71,7 @@ public final class LoadedRows implements AutoCloseable {
     private final List<String> outdated = new ArrayList<>();
     private boolean hasRepeatedKeys;
 
-    /** What the rows mean for the stored ones. */
+    /** How the input is applied to the stored rows. */
     public sealed interface Mode {
         /** A deleted node takes its relationships along, and an equal row is not written. */
         record Load() implements Mode {}
@@ -79,7 +79,7 @@ public final class LoadedRows implements AutoCloseable {
         /**
          * A load that also deletes the stored rows that it lacks.
          *
-         * @param place the source location of those
+         * @param place the source location that violations show for these deletions
          */
         record Sync(String place) implements Mode {}
 
@@ -116,7 +116,7 @@ public final class LoadedRows implements AutoCloseable {
         }
     }
 
-    /** The same for a first load, which has no stored rows. */
+    /** Passes the changes of a first load, which has no stored rows, in key order. */
     public void join(RankedRows rows, Consumer<RowChange> out) {
         for (TargetType type : target.types()) {
             rows.rows(type, row -> out.accept(change(row, null)));

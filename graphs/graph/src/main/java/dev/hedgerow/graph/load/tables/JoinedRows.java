@@ -271,7 +271,10 @@ public final class JoinedRows implements AutoCloseable {
         return stored;
     }
 
-    /** {@link LoadInput} counts it, as it does the relationships that go with a node. */
+    /**
+     * Adds a deletion without counting it. {@code LoadInput} counts all deletions, cascaded ones
+     * included.
+     */
     void delete(OpenRow row, List<UUID> ends, byte[] location) {
         rows.add(records.key(row, ends), LoadedRow.deletion(location));
     }
