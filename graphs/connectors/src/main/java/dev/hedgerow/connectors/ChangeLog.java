@@ -32,7 +32,7 @@ public interface ChangeLog extends AutoCloseable {
             Optional<Map<String, @Nullable Object>> before,
             Optional<Map<String, @Nullable Object>> after,
             boolean isInsert) {
-        /** The half that the row's earlier tenant sees. */
+        /** This change as a deletion, for the tenant that the row has left. */
         public Change departure() {
             return new Change(table, layout, before, Optional.empty(), false);
         }
@@ -44,8 +44,8 @@ public interface ChangeLog extends AutoCloseable {
 
     /**
      * @param commit its position
-     * @param time of its commit, which tells it from a transaction that has its position after a
-     *     restore; 0 if there can be none
+     * @param time of its commit, which distinguishes it from another transaction at the same
+     *     position after a restore; 0 if positions are never reused
      * @param invalidated tables that only a new snapshot can bring up to date, with the reason
      * @param bytes about its size in memory
      */
@@ -91,9 +91,9 @@ public interface ChangeLog extends AutoCloseable {
     List<String> warnings();
 
     /**
-     * Returns the present layouts of these tables, if they exist, and of those that it logs for us.
-     * It also stops logging a table whose writes would fail otherwise. Call it before {@link
-     * #seek}, and every few seconds.
+     * Returns the current layouts of these tables, if they exist, and of all others that are logged
+     * for this reader. It also stops logging a table whose writes would fail otherwise. Call it
+     * before {@link #seek}, and every few seconds.
      */
     Map<String, Layout> inspect(Set<String> tables);
 

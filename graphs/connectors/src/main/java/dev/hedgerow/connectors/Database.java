@@ -31,7 +31,7 @@ public interface Database extends AutoCloseable {
     /** Restricts every table that has the column to the rows with this value. */
     record Tenant(String column, String value) {}
 
-    /** A foreign key to the row whose tenant a row has. */
+    /** A foreign key to the parent row, from which a row inherits its tenant. */
     record Link(List<String> columns, TableMap parent) {}
 
     /**
@@ -61,8 +61,8 @@ public interface Database extends AutoCloseable {
     Iterator<Map<String, @Nullable Object>> rows(TableMap table, Optional<Filter> filter);
 
     /**
-     * A row of a query for each row of the table that it extends, with nulls where it has none.
-     * Only a database that accepts queries needs it.
+     * The left join of a table with the query that extends it: one row of the query, or nulls, for
+     * each row of the table. Only a database that accepts queries must implement it.
      */
     default Iterator<Map<String, @Nullable Object>> extension(
             TableMap query, Optional<Filter> filter, TableMap base, Optional<Filter> ofBase) {

@@ -20,8 +20,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The options of {@code hedgerow import} that accept a loss or say how files are written, from a
- * file beside those of a source.
+ * The options of {@code hedgerow import} for a source of files, read from {@link #FILE} beside
+ * them. They allow invalid rows to be skipped, or describe the format of the files.
  *
  * @param nulls words that mean null
  * @param dateFormats by column, for each file that has it
@@ -44,7 +44,10 @@ record FileLeniency(
     private static final String DATES = "dateFormats";
     private static final String ZONE = "timeZone";
 
-    /** Accepts nothing without that file. Fails with INVALID_REQUEST for an invalid one. */
+    /**
+     * Returns the strict defaults if {@link #FILE} is missing. Fails with INVALID_REQUEST for an
+     * invalid one.
+     */
     static FileLeniency read(Location location, List<Location.File> listing) {
         // A bucket can answer the read of a missing file with FORBIDDEN.
         String text =
@@ -120,8 +123,8 @@ record FileLeniency(
     }
 
     /**
-     * Gives each file the patterns of its columns. Fails with INVALID_REQUEST if none has one of
-     * them.
+     * Gives each file the date formats of its columns. Fails with INVALID_REQUEST if a format names
+     * a column that no file has.
      */
     List<InputFile> withDateFormats(List<InputFile> files) {
         if (dateFormats.isEmpty()) {
@@ -146,7 +149,10 @@ record FileLeniency(
         return result;
     }
 
-    /** How to accept one of {@link dev.hedgerow.imports.Proposal#unaccepted}. */
+    /**
+     * The advice that names the option which accepts one of {@link
+     * dev.hedgerow.imports.Proposal#unaccepted}.
+     */
     static String remedy(RowProblem problem) {
         return switch (problem.kind()) {
             case SHORT_ROW -> remedy("read the missing fields as null", PAD, "true");
@@ -193,7 +199,10 @@ record FileLeniency(
                         all);
     }
 
-    /** The same in one of {@link dev.hedgerow.imports.Proposal#notes}. */
+    /**
+     * Replaces the options of {@code hedgerow import} in one of {@link
+     * dev.hedgerow.imports.Proposal#notes}.
+     */
     static String reworded(String note) {
         return note.replace(" with --time-zone", remedy("", ZONE, "\"ZONE\""))
                 .replaceFirst(

@@ -45,7 +45,10 @@ public final class FileSnapshot implements AutoCloseable {
     private static final int FILES_MAX = 1_000;
     private static final long BYTES_MAX = 8L << 30;
 
-    /** A log is hidden itself, and counts unless its table is hidden too. */
+    /**
+     * The log of a Delta Lake, Hudi or Iceberg table below a hidden directory. Only such a log is
+     * ignored; any other makes the source fail.
+     */
     private static final Pattern IN_HIDDEN_TABLE =
             Pattern.compile("(.*/)?[._].*/(_delta_log|\\.hoodie|metadata)/.*");
 
@@ -163,10 +166,11 @@ public final class FileSnapshot implements AutoCloseable {
     }
 
     /**
-     * Parts are named as in an import. The other files below one directory are one table too, and
-     * so are parts for which the source has that type already.
+     * The name of a file, which decides its table. {@link Parts} are named as in an import, unless
+     * the source already has a type for their top directory. Other files below one top directory
+     * form one table.
      *
-     * @param number makes a name unique, and has its ending
+     * @param number makes the name unique, and ends with the file's extension
      */
     private static String name(
             Location location, String path, String number, SourceSchema previous) {

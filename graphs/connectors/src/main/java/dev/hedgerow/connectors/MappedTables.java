@@ -12,7 +12,7 @@ public record MappedTables(List<TableMap> all) {
         return all.stream().filter(each -> each.table().equals(name)).findFirst();
     }
 
-    /** Those that are no queries. */
+    /** The entries that map a table, and not a query. */
     public List<TableMap> tables() {
         return all.stream().filter(each -> each.query().isEmpty()).toList();
     }

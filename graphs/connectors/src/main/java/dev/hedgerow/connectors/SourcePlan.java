@@ -74,13 +74,14 @@ public record SourcePlan(
      * Gives child tables their parents, and adds the problems of tables that would give one tenant
      * the rows of all.
      *
-     * @param accepted tables that need no mark, because the graph has all their rows already
+     * @param accepted tables that need not be marked as shared, because the graph has all their
+     *     rows already
      */
     public SourcePlan forTenants(Database database, Database.Tenant tenant, Set<String> accepted) {
         return then(new TenantRules(database, tables, tenant, accepted).plan());
     }
 
-    /** With the tables and the findings of a further step. */
+    /** The tables of the next planning step, with the findings of both steps. */
     public SourcePlan then(SourcePlan next) {
         return new SourcePlan(next.tables, notes, problems, drift).with(next.notes, next.problems);
     }

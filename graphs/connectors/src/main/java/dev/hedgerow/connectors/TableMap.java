@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * @param references foreign keys, each a relationship type
  * @param ends the two foreign keys of a join table, whose rows are relationships; otherwise empty
  * @param shared whether every tenant may have all its rows, although it has no tenant column
- * @param parent the foreign key to the row whose tenant a row has
+ * @param parent the foreign key to the row from which a row inherits its tenant
  * @param renamedTo the name that it has if the database lacks {@code table}
  * @param renamedColumns by the old name of a column, the new one. The database can have either
  * @param nextQuery replaces a query that the database no longer accepts
@@ -40,7 +40,7 @@ public record TableMap(
         Map<String, String> renamedColumns,
         Optional<String> nextQuery,
         List<Read> reads) {
-    /** The first releases did not store some members. */
+    /** Supplies defaults for the members that stored mappings can lack. */
     public TableMap {
         computed = Objects.requireNonNullElse(computed, List.of());
         renamedColumns = Objects.requireNonNullElse(renamedColumns, Map.of());
@@ -86,7 +86,7 @@ public record TableMap(
      */
     public record Read(String table, boolean allRows) {}
 
-    /** A table without the members that only users write. */
+    /** A table with defaults for the members that only users set, such as {@code computed}. */
     public static TableMap of(
             String table,
             String type,
@@ -111,7 +111,7 @@ public record TableMap(
                 List.of());
     }
 
-    /** Whether one of its two names is among these. */
+    /** Whether the names include {@link #table} or {@link #renamedTo}. */
     public boolean isAmong(Collection<String> names) {
         return names.contains(table) || renamedTo.filter(names::contains).isPresent();
     }
@@ -143,7 +143,8 @@ public record TableMap(
     }
 
     /**
-     * The mapped columns, and the inputs of expressions, which alone have a type among the others.
+     * The columns to read: the mapped ones, and the inputs of expressions, which are the only
+     * unmapped columns with a type.
      */
     public List<Column> selected() {
         return columns.stream()
@@ -161,7 +162,10 @@ public record TableMap(
                 .toList();
     }
 
-    /** The part of a row's identity that is stored as properties. Its ends can be all of it. */
+    /**
+     * The key columns that are stored as properties; none if the ends of a relationship are its
+     * whole key.
+     */
     public List<String> ownKey() {
         return ends.isEmpty()
                         || ends.stream()
@@ -176,7 +180,7 @@ public record TableMap(
         return ends.stream().anyMatch(end -> end.columns().contains(column));
     }
 
-    /** Its ends and references. */
+    /** The foreign keys of its {@link #ends} and {@link #references}. */
     public List<ForeignKey> links() {
         return Stream.concat(ends.stream(), references.stream().map(Reference::key)).toList();
     }
@@ -248,7 +252,10 @@ public record TableMap(
                 others);
     }
 
-    /** With its two queries exchanged, so that a rollback of the database is followed too. */
+    /**
+     * Exchanges {@link #query} and {@link #nextQuery}, so that a rollback of the database is
+     * followed too.
+     */
     public TableMap withNextQuery(Map<String, String> renames) {
         var all = new TreeMap<>(renames);
         all.putAll(renamedColumns);

@@ -127,7 +127,10 @@ public final class TableRows {
         return known;
     }
 
-    /** Whether a row whose unchanged values are unknown still tells how its node changes. */
+    /**
+     * Whether a row from the log, which can omit unchanged values, has all values that an update of
+     * its node needs.
+     */
     public boolean canUpdate(Map<String, @Nullable Object> row) {
         return table.ends().isEmpty()
                 && stored.stream()

@@ -263,8 +263,8 @@ public final class JdbcDatabase implements Database {
     }
 
     /**
-     * @param filters one for each parameter
-     * @param tenant if its column follows the selected ones
+     * @param filters one for each parameter of the SQL, which is bound to its tenant
+     * @param tenant present if the result has the tenant column after the selected ones
      */
     private Iterator<Map<String, @Nullable Object>> rows(
             TableMap table, String sql, List<Filter> filters, Optional<Tenant> tenant) {

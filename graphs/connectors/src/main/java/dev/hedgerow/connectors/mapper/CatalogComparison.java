@@ -144,8 +144,8 @@ public final class CatalogComparison {
     }
 
     /**
-     * Its key finds the nodes of the table, and columns of that table, such as the tenant's, add
-     * nothing.
+     * Completes a query that extends a table. Its key maps to the key of that table, and columns
+     * that the table already has, such as the tenant column, are left out.
      */
     private TableMap extension(TableMap query, TableMap base) {
         List<String> key = query.key().isEmpty() ? base.key() : query.key();

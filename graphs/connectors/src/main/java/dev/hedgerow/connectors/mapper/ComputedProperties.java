@@ -45,7 +45,9 @@ public final class ComputedProperties {
                 .anyMatch(each -> each.name().equals(column));
     }
 
-    /** Whether each property has all its inputs, or keeps its value because none has changed. */
+    /**
+     * Whether, for each property, the row has all input values, or marks all of them as unchanged.
+     */
     public boolean canCompute(Map<String, @Nullable Object> row) {
         return all.stream()
                 .allMatch(each -> unchanged(each, row) % Math.max(1, each.inputs().size()) == 0);

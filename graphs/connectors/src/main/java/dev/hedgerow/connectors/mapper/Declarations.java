@@ -43,7 +43,10 @@ public final class Declarations {
         return Schemas.print(Schemas.parse("mapping", text.toString()));
     }
 
-    /** The log names a relationship only by its own key, so that has an index. */
+    /**
+     * The first line of a type's declaration. The key of a relationship gets an index, because the
+     * log identifies a relationship by that key alone.
+     */
     private static String head(TableMap table, Map<String, String> types) {
         String key =
                 table.ownKey().stream()
@@ -84,7 +87,10 @@ public final class Declarations {
                                                 Schemas.property("column", each.type()).type())));
     }
 
-    /** A type with the selected columns that an expression can mean, under both their names. */
+    /**
+     * The variables of an expression as a type: the selected columns that it mentions, under their
+     * old or new names.
+     */
     public static EntityType variables(TableMap table, String expression) {
         String properties =
                 table.selected().stream()

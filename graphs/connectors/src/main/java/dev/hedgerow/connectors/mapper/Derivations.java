@@ -14,17 +14,17 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Finds the properties that a mapping computes from the columns of other properties. It goes by the
- * names in the texts, and takes too many inputs rather than too few.
+ * Finds the properties that a mapping computes from the columns of other properties. It searches
+ * expressions and queries for column names, and errs towards too many inputs.
  */
 public final class Derivations {
     private static final String LETTER = "[\\p{L}\\p{N}_$]";
 
-    /** What takes all columns of a row without naming them. */
+    /** SQL that reads all columns of a row without naming them. */
     private static final Pattern WHOLE_ROW =
             Pattern.compile("(?i)(select|distinct|,|\\.)\\s*\\*|\\b(table|natural)\\b");
 
-    /** What can follow a table in place of an alias. */
+    /** The keywords that can follow a table name, and must not be taken for its alias. */
     private static final String CLAUSE =
             "(?:where|join|inner|left|right|full|cross|on|using|group|order|limit|having|union|except|intersect|window)(?!%s)"
                     .formatted(LETTER);
@@ -49,7 +49,10 @@ public final class Derivations {
         return all;
     }
 
-    /** A database does not tell which column of a result comes from which, so all count. */
+    /**
+     * A database does not report the inputs of a result column, so each one is taken to depend on
+     * all columns that the query reads.
+     */
     private static List<Derivation> ofQuery(MappedTables mapping, TableMap query, String text) {
         // A view can read any column.
         boolean takesAll =
@@ -73,7 +76,7 @@ public final class Derivations {
                                                 .map(each -> query.type() + "." + each.property()))
                                 .toList(),
                         inputs));
-        // Otherwise its key only finds the nodes of a table.
+        // The key of a query that extends a table only finds its nodes, and is not stored.
         if (mapping.tables().stream().noneMatch(table -> table.type().equals(query.type()))) {
             for (String key : query.key()) {
                 all.add(
@@ -85,7 +88,7 @@ public final class Derivations {
         return all;
     }
 
-    /** The properties of the column that a result plainly selects; empty if it is computed. */
+    /** The properties of the table column that a result column copies; empty if it is computed. */
     private static Optional<List<String>> copiedBy(
             String result, String text, List<TableMap> tables) {
         String name = Pattern.quote(unquoted(result));

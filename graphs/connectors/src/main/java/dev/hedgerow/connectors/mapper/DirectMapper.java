@@ -122,7 +122,7 @@ public final class DirectMapper {
                 isJoin ? keys : List.of());
     }
 
-    /** Whether such a table is a join table is a question of meaning. */
+    /** Only adds a note, because the catalog cannot tell whether the table is a join table. */
     private void offer(Database.Table table, List<TableMap.ForeignKey> keys) {
         notes.add(
                 "%s can be a relationship type: replace its \"references\" with \"ends\": %s"

@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * Gives a mapping the names that the database has now, where it declares two. Types and properties
- * keep theirs, so the graph does not notice.
+ * Where a mapping declares an old and a new name for a table or column, chooses the one that the
+ * database has now. Types and properties keep their names, so the graph does not change.
  */
 final class Renames {
     private Renames() {}
@@ -25,7 +25,7 @@ final class Renames {
                                     && existing.contains(name))
                     .ifPresent(name -> names.put(table.table(), name));
         }
-        // the later text of a query can return a column under its new name
+        // a nextQuery can return a column under its new name
         var columns = new HashMap<String, String>();
         mapping.forEach(each -> columns.putAll(each.renamedColumns()));
         return mapping.stream()

@@ -35,7 +35,7 @@ public final class TenantRules {
     private final Map<String, Optional<Database.Table>> catalog = new HashMap<>();
 
     /**
-     * @param accepted tables that need no mark
+     * @param accepted tables that need not be marked as shared
      */
     public TenantRules(
             Database database,
@@ -61,7 +61,10 @@ public final class TenantRules {
                 List.of());
     }
 
-    /** A relationship needs both its ends, so either is its parent. */
+    /**
+     * The tables that can get a parent now, each with that parent. For a join table either end will
+     * do, because a relationship needs both.
+     */
     private List<TableMap> adopted() {
         return tables.values().stream()
                 .filter(each -> each.parent().isEmpty() && isUnmarked(each))
@@ -214,7 +217,7 @@ public final class TenantRules {
                 .anyMatch(key -> key.target().equals(table) && key.columns().contains(column));
     }
 
-    /** Those of the catalog, and those that only the mapping declares. */
+    /** The foreign keys of a table, from the catalog and from the mapping. */
     private List<TableMap.ForeignKey> links(TableMap table) {
         return Stream.concat(
                         table.links().stream(),

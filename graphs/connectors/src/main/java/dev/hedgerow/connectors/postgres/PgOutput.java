@@ -35,12 +35,15 @@ final class PgOutput {
     private long bytes;
     private long position;
 
-    /** The last one since a change. That of a partition follows that of its table. */
+    /**
+     * The last Relation message since the previous row change. The message for a partition follows
+     * the one for its table.
+     */
     private @Nullable Relation described;
 
     /**
-     * @param catalog as it was read last. A partition or a name that comes and goes between two
-     *     readings is seen only here
+     * @param catalog as it was read last. Only the log reveals a partition or a table name that
+     *     exists just between two readings
      */
     PgOutput(long position, Supplier<TableLayouts> catalog) {
         this.position = position;

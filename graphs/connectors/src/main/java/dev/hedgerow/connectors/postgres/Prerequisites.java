@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 
 /**
  * Finds the tables whose changes the log cannot carry, or whose publication would make statements
- * of the application fail. Following its advice must not make one fail either.
+ * of the application fail. The fixes that it suggests must not make such statements fail either.
  */
 final class Prerequisites {
     private static final String OR_REFRESH = "the mode 'refresh' does not need this";
@@ -62,7 +62,7 @@ GROUP BY k.oid HAVING jsonb_agg(a.attname) <@ ?::jsonb
     private final boolean hasStoredColumns;
 
     /**
-     * @param publication the owner's, if we do not create one
+     * @param publication present if the database's owner maintains it; empty if we create one
      */
     Prerequisites(
             SqlSession session,
@@ -172,7 +172,10 @@ GROUP BY k.oid HAVING jsonb_agg(a.attname) <@ ?::jsonb
                 .filter(_ -> !keys.contains(true));
     }
 
-    /** The advice to publish a table comes last, when that does no harm. */
+    /**
+     * Advises to publish a table only once its replica identities are in order, because publishing
+     * it earlier can make its writes fail.
+     */
     private List<String> problems(
             Table table, List<ReplicaIdentity> identities, List<String> needed) {
         List<String> problems =
@@ -204,7 +207,9 @@ GROUP BY k.oid HAVING jsonb_agg(a.attname) <@ ?::jsonb
                                 + advice(table, identity, needed.isEmpty() ? table.key() : needed));
     }
 
-    /** How to put the columns into the identity so that no publication rejects updates. */
+    /**
+     * How to add the needed columns to the replica identity so that no publication rejects updates.
+     */
     private String advice(Table table, ReplicaIdentity identity, List<String> needed) {
         if (!identity.listedBy().isEmpty()) {
             return "its replica identity must have %s, but updates fail unless that agrees with its column list and row filter in the publication %s, so change them together"

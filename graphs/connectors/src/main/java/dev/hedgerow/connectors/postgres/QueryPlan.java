@@ -16,7 +16,8 @@ import tools.jackson.databind.JsonNode;
 /**
  * Finds in the output of {@code EXPLAIN (VERBOSE, FORMAT JSON)} the tables of which only one
  * tenant's rows can affect the result. A query that selects a tenant column can still compare
- * tenants, as a rank does, so that must be proven. What is not recognized proves nothing.
+ * tenants, as a rank does, so the plan must prove the restriction. A plan node or condition that is
+ * not recognized counts as no restriction.
  */
 final class QueryPlan {
     private static final String NAME = "(?:\"[^\"]*\"|[\\w$]+)";
@@ -29,7 +30,7 @@ final class QueryPlan {
     private static final List<String> OF_SCAN = List.of("Filter", "Index Cond", "Recheck Cond");
     private static final List<String> OF_JOIN = List.of("Hash Cond", "Merge Cond", "Join Filter");
 
-    /** A row that these pass on does not depend on the other rows of their input. */
+    /** The plan nodes for which an output row does not depend on the other rows of their input. */
     private static final Set<String> ROW_WISE =
             Set.of(
                     "Hash",
@@ -55,8 +56,8 @@ final class QueryPlan {
                     "Right Anti", Set.of("Outer"));
 
     /**
-     * @param equalities hold for each of its rows that matters. An operand is {@code alias.column},
-     *     or a quote and a constant
+     * @param equalities pairs of operands that are equal in each scanned row that can affect the
+     *     result. An operand is {@code alias.column}, or a constant with a leading {@code '}
      */
     private record Scan(String table, String alias, Set<Set<String>> equalities) {
         boolean equates(String column, String operand) {
@@ -68,7 +69,7 @@ final class QueryPlan {
     private final List<Scan> scans = new ArrayList<>();
 
     /**
-     * @param roots by the name of a table or partition, that of its table
+     * @param roots maps the name of a table or partition to the name of its root table
      */
     QueryPlan(JsonNode plan, Map<String, String> roots) {
         this.roots = roots;

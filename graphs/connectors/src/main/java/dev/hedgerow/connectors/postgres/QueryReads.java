@@ -40,8 +40,8 @@ final class QueryReads {
             """;
 
     /**
-     * Only a function that is not immutable may read tables. Of those in C, only some do. An
-     * operator calls one without its name.
+     * Finds the called functions that can read tables unseen: user-defined ones that are neither
+     * immutable nor in C, and a few known ones in C. It includes the functions behind operators.
      */
     private static final String OPAQUE =
 """
@@ -52,7 +52,10 @@ WHERE provolatile <> 'i'
     OR EXISTS (SELECT FROM pg_operator o WHERE o.oid >= 16384 AND oprcode = p.oid AND strpos(?, oprname) > 0))
 """;
 
-    /** Whether the log has the tenant in the form of its filter. */
+    /**
+     * Has a row if the tenant column has a type whose text in the log can be compared with the
+     * tenant's value.
+     */
     private static final String PLAIN_TENANT =
 """
 SELECT FROM pg_attribute JOIN pg_class c ON c.oid = attrelid JOIN pg_namespace n ON n.oid = relnamespace
@@ -68,7 +71,7 @@ WHERE nspname || '.' || relname = ? AND attname = ? AND atttypid = ANY ('{int2,i
     private final List<Violation> problems = new ArrayList<>();
 
     /**
-     * @param session commits nothing by itself
+     * @param session must have auto-commit off, so that its locks can be listed
      */
     QueryReads(SqlSession session, MappedTables mapping, Optional<Database.Tenant> tenant) {
         this.session = session;
@@ -170,7 +173,7 @@ WHERE nspname || '.' || relname = ? AND attname = ? AND atttypid = ANY ('{int2,i
                         + relations.stream()
                                 .map(Relation::definition)
                                 .collect(Collectors.joining("\n", "\n", ""));
-        // the plan also has the functions that look like a column
+        // the plan also shows the calls that the query writes like a column
         List<String> called =
                 CALL.matcher(text + plan)
                         .results()

@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the log has of an old row of a table, or of one of its partitions, which inherit nothing of
- * it (the manual's "Replica Identity").
+ * The columns that the log has of an updated or deleted row ("Replica Identity" in PostgreSQL's
+ * manual). Each partition has its own, which it does not inherit from its table.
  *
- * @param table the one that is followed
+ * @param table the followed table, also for a partition
  * @param sql names the table or partition that stores the rows
  * @param columns all for {@code FULL}; none if it has no identity
  * @param stored the stored generated columns, where a publication must account for them

@@ -89,7 +89,7 @@ record ReplicationCatalog(SqlSession session) {
                 .getFirst();
     }
 
-    /** Whether the setting makes any replication connection, or ours, a synchronous standby. */
+    /** Whether {@code synchronous_standby_names} matches our connection, by name or by wildcard. */
     boolean countsUsAsStandby() {
         return !session.query(
                         "SELECT WHERE current_setting('synchronous_standby_names') ~* '[*]|hedgerow'",

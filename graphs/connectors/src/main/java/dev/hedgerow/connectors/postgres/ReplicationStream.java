@@ -56,7 +56,7 @@ final class ReplicationStream implements ChangeLog {
     private PgOutput decoder = decoder(0);
     private TableLayouts layouts = TableLayouts.NONE;
 
-    /** The layouts with which no published table was harmful. */
+    /** The last layouts for which no published table was left with failing writes. */
     private TableLayouts harmless = TableLayouts.NONE;
 
     private Deadline silence;
@@ -202,8 +202,8 @@ final class ReplicationStream implements ChangeLog {
         } else if (!catalog.countsUsAsStandby()) {
             confirm(sender, position);
         } else {
-            // Commits would wait for a reader that reports a flush position, or count it as their
-            // copy.
+            // A reader that reports a flush position would become a synchronous standby: commits
+            // would wait for it, or count it as a replica.
             long reached = position();
             long target = Math.min(position, reached);
             if (extent().filter(each -> each.oldest() < target).isPresent()) {

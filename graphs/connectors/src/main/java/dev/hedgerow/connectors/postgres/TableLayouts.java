@@ -21,7 +21,7 @@ record TableLayouts(
     static final TableLayouts NONE = new TableLayouts(Map.of(), Map.of(), Set.of());
 
     /**
-     * The first fingerprint equals that of a Relation message. The second has rewrites, columns
+     * The first fingerprint equals that of a Relation message. The second covers rewrites, columns
      * that were dropped and added, primary and foreign keys, partitions and inheriting tables, the
      * query of a view, membership in the publication, and the enums and composite types at any
      * depth below a column. A change that is undone between two readings leaves another {@code
