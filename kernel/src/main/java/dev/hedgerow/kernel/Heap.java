@@ -12,7 +12,7 @@ public interface Heap {
         return new SystemHeap();
     }
 
-    /** Waits for the end of the next collection, or for so long. */
+    /** Waits for the end of the next collection, but at most for {@code max}. */
     void awaitCollection(Duration max);
 
     /** Whether a collection has ended since the last {@link #awaitCollection} began. */

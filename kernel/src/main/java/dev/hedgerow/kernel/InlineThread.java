@@ -20,9 +20,7 @@ public final class InlineThread {
     /** Stands for a thread that runs only on the shared carriers. */
     static final InlineThread NEVER = new InlineThread(Runnable::run);
 
-    /**
-     * For how long the other connections of a loop wait for one, besides the step that it is in.
-     */
+    /** How long a thread may occupy its event loop before a {@link #checkpoint} offloads it. */
     private static final long BUDGET_NANOS = Duration.ofMillis(1).dividedBy(2).toNanos();
 
     private static final ScopedValue<InlineThread> CURRENT = ScopedValue.newInstance();
@@ -35,10 +33,10 @@ public final class InlineThread {
     /** The loop, while it signals the thread. */
     private volatile @Nullable Thread loop;
 
-    /** Only the loop uses it. */
+    /** Whether the current signal has woken the thread. Only the loop uses it. */
     private boolean isWoken;
 
-    /** Set by whoever resumes the thread, like {@link #inlineSince}. */
+    /** Whether the thread runs on the loop. Whoever resumes the thread sets it. */
     private boolean isInline;
 
     private long inlineSince;

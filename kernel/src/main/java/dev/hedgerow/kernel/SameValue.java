@@ -27,8 +27,8 @@ public final class SameValue {
     private SameValue() {}
 
     /**
-     * Whether a number is a float in print, in its shortest form or with more of its digits, as C's
-     * {@code %.17g} writes it. Reading any other as a float loses digits.
+     * Whether a decimal is the printed form of a float, in its shortest form or with more of its
+     * digits, as C's {@code %.17g} writes it. Reading any other as a float loses digits.
      */
     public static boolean isFloat(BigDecimal number) {
         double nearest = number.doubleValue();

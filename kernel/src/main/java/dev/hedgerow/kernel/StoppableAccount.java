@@ -39,7 +39,7 @@ public record StoppableAccount(ResourceAccount account, Runnable check) implemen
     public void checkpoint() {
         check.run();
         account.checkpoint();
-        // The wait for a turn can have been long.
+        // The checkpoint can have waited long for a CPU slot.
         check.run();
     }
 

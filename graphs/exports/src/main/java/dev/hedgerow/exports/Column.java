@@ -67,7 +67,7 @@ record Column(String name, ValueType type, RowField field) {
         return field instanceof RowField.Key || field instanceof RowField.End;
     }
 
-    /** Whether it has an id, or all properties of an open graph's entity. */
+    /** Whether its values are mostly distinct: keys, ids, or the property maps of an open graph. */
     boolean seldomRepeats() {
         return field instanceof RowField.Key
                 || field instanceof RowField.OnlyKey

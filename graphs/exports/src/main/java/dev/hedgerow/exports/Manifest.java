@@ -82,7 +82,7 @@ public record Manifest(
         public Settings {
             captions = Collections.unmodifiableMap(new TreeMap<>(captions));
             datasets = datasets.stream().sorted().distinct().toList();
-            // The first releases did not write it.
+            // A stored manifest can lack this field.
             hidden = List.copyOf(Objects.requireNonNullElse(hidden, List.of()));
         }
     }
@@ -288,7 +288,7 @@ public record Manifest(
         }
     }
 
-    /** That layout has neither migration records nor settings. */
+    /** Version 1 of the manifest has neither migration records nor settings. */
     private static Manifest ofVersion1(byte[] json) {
         ObjectNode fields = JSON.readValue(json, ObjectNode.class);
         fields.putArray("migrations");

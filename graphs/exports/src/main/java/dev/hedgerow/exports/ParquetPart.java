@@ -55,7 +55,7 @@ final class ParquetPart implements Part {
     private long rows;
 
     ParquetPart(List<Column> columns) {
-        // The library would fill a dictionary for each of them, only to drop it.
+        // The library would fill a dictionary for each column of distinct values, only to drop it.
         var builder = ParquetProperties.builder();
         columns.stream()
                 .filter(Column::seldomRepeats)

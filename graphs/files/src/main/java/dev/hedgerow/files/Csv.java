@@ -51,8 +51,8 @@ public final class Csv {
      * @param columns present if the file has no header; an empty list means {@code column_1} and so
      *     on
      * @param shortRows present to read the file as a spreadsheet: records without any value are
-     *     skipped, those with too few fields end in nulls, and spaces after each separator of the
-     *     first line make spaces around fields padding. It gets the lines of the short records
+     *     skipped, those with too few fields end in nulls, and fields are stripped if a space
+     *     follows each separator of the first line. It gets the lines of the short records
      * @param skipLines the number of lines above the table
      * @param skipTotals whether records such as {@code Total,,100} are skipped; if empty, it is an
      *     error that there is one

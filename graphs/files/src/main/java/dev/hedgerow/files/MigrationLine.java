@@ -22,7 +22,7 @@ public final class MigrationLine {
 
     private MigrationLine() {}
 
-    /** The line of some records. */
+    /** The line that lists these migration records. */
     public static Row of(List<AppliedMigration> records) {
         return new Row.NodeRow(
                 new SourceLocation("export", 1),
@@ -55,7 +55,10 @@ public final class MigrationLine {
                 : Optional.empty();
     }
 
-    /** The records of the sources of a load, if they agree, apart from those without any. */
+    /**
+     * The migration records on which the sources of a load agree; empty if they differ. Sources
+     * without records are ignored.
+     */
     public static List<AppliedMigration> ofOne(List<RowSource> sources) {
         List<List<AppliedMigration>> all =
                 sources.stream()

@@ -48,7 +48,7 @@ public final class Parts {
 
     private Parts() {}
 
-    /** Whether a directory or an archive stands for its files without this one. */
+    /** Whether a file is left out when its directory or archive is imported. */
     public static boolean isHidden(String relativePath) {
         return HIDDEN.matcher(relativePath).matches();
     }
@@ -64,13 +64,13 @@ public final class Parts {
         return hidden.stream().findFirst().map(first -> hiddenNote(hidden.size(), first));
     }
 
-    /** The same for a number of such files. */
+    /** The note for a number of hidden data files, with the path of one. */
     public static String hiddenNote(int files, String example) {
         return "Left out %,d hidden file%s, such as %.300s: to read one, remove the . or _ that hides it"
                 .formatted(files, files == 1 ? "" : "s", example);
     }
 
-    /** The directories of a path that are no partitions. */
+    /** The directories of a path that are not partitions. */
     public static List<String> otherDirectories(String path) {
         List<String> segments = List.of(path.split("/", -1));
         return segments.subList(0, segments.size() - 1).stream()
@@ -145,7 +145,7 @@ public final class Parts {
         return columns;
     }
 
-    /** Writers use percent-encoding, in which a plus is no space. */
+    /** Writers use percent-encoding, in which a plus does not stand for a space. */
     private static String decoded(String text) {
         return URLDecoder.decode(
                 text.replaceAll("%(?!\\p{XDigit}{2})", "%25").replace("+", "%2B"),

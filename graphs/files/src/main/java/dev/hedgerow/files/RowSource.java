@@ -52,8 +52,8 @@ public interface RowSource extends AutoCloseable {
     }
 
     /**
-     * The records of the migrations that the rows have passed, if the input is an export that
-     * begins with a {@link MigrationLine}. It can read that line.
+     * The migrations that were applied to the rows, if the input is an export that begins with a
+     * {@link MigrationLine}. The call can read the first line of the input.
      */
     default List<AppliedMigration> migrations() {
         return List.of();

@@ -266,7 +266,8 @@ final class CellValue {
                 && cell instanceof String text) {
             return JsonTree.parse(text).orElse(new JsonTree(text)).root();
         }
-        // Beside lists and objects, a string is a string, although a load would parse it.
+        // In a file with real lists and objects, a string that looks like JSON stays a string,
+        // although a load would parse it.
         if (type == ValueType.Scalar.JSON
                 && isOpaque
                 && column.hasNested()

@@ -132,7 +132,7 @@ final class DateColumns {
                     ? null
                     : format.iso().apply(cell.toString().strip());
         } catch (DateTimeException e) {
-            // Of the times in ISO 8601, this format has those with an offset.
+            // An ISO 8601 time with an offset is valid under any pattern; DOTS_TIME parses it.
             String text = cell.toString().strip();
             if (format.hasTime()
                     && text.contains("-")

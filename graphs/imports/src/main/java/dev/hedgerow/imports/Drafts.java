@@ -61,7 +61,10 @@ final class Drafts {
         return tables;
     }
 
-    /** What the files of one table share. A part can be empty, or lack a column of others. */
+    /**
+     * What the files of one table must share: their columns, or a constant for parts, because a
+     * part can be empty or lack columns.
+     */
     private static Set<String> shape(InputFile file) {
         return Parts.isPart(file.name()) && file.name().contains("/")
                 ? Set.of("/")

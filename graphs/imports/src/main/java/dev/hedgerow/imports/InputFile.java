@@ -555,7 +555,10 @@ public record InputFile(
         };
     }
 
-    /** The values that the directories give to all rows. A typed file needs numbers as such. */
+    /**
+     * The values of the partition columns in the file's path. For a typed file, numbers and
+     * booleans are parsed.
+     */
     private Map<String, @Nullable Object> partitions() {
         var values = new LinkedHashMap<String, @Nullable Object>();
         Parts.columns(name)
@@ -576,7 +579,7 @@ public record InputFile(
                 : text;
     }
 
-    /** Some writers also leave the column in the file. */
+    /** Adds the partition columns that the file does not have itself. */
     private static RowSource.Part withPartitions(
             RowSource.Part part, Map<String, @Nullable Object> partitions) {
         if (partitions.isEmpty() || !(part instanceof RowBatch batch)) {
@@ -615,7 +618,7 @@ public record InputFile(
         @Nullable Object of(String column, Object cell, long line);
     }
 
-    /** The rows with other values in place of those that some columns have. */
+    /** The rows with the values of some columns rewritten. */
     static RowSource.Part rewritten(
             RowSource.Part part, Predicate<String> columns, Rewrite rewrite) {
         if (part instanceof Row.NodeRow row) {

@@ -403,7 +403,7 @@ final class TableProfile {
                         .anyMatch(first -> canBeKey(first) && first.repeated() == 0);
         return columns.values().stream()
                 .filter(this::canBeKey)
-                // Beside a unique first column, a repeated sku or code is that of something else.
+                // If the first column is unique, a repeated sku or code refers to another table.
                 .filter(column ->
                         !isFirstUnique
                                 || column.repeated() == 0

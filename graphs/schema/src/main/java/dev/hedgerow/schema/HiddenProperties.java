@@ -34,7 +34,8 @@ public final class HiddenProperties {
     private record Part(int type, int property) {}
 
     /**
-     * @param isReplaced whether the result has taken its place, so that a mark covers both
+     * @param isReplaced whether the computed property has replaced this input, so that a mark hides
+     *     both
      */
     private record Input(Part part, boolean isReplaced) {}
 
@@ -143,7 +144,7 @@ public final class HiddenProperties {
                                 .flatMap(before -> before.find(copy.replaces())));
     }
 
-    /** The properties from which the first values of one have come. */
+    /** The properties from which a conversion or a change of the key has filled a property. */
     private List<Input> inputs(
             EntityType type,
             Property property,
@@ -282,7 +283,10 @@ public final class HiddenProperties {
         return visible;
     }
 
-    /** It loses its identity too, which tells whether it has had a unique value. */
+    /**
+     * A row without the hidden values, and without its identity, which would reveal whether it has
+     * had a unique value.
+     */
     public OpenRow mask(OpenRow row) {
         var visible = new HashMap<String, Object>(row.properties());
         visible.keySet().removeIf(this::hidesEverywhere);
@@ -351,7 +355,9 @@ public final class HiddenProperties {
                 type.shape().next());
     }
 
-    /** A full-text index keeps its other properties. Any other rule of a hidden one goes. */
+    /**
+     * A full-text index keeps its other properties. Any other rule on a hidden property is removed.
+     */
     private Optional<Constraint> masked(EntityType type, Constraint rule) {
         if (rule.labelRule().isPresent()) {
             LabelRule open = rule.labelRule().get();

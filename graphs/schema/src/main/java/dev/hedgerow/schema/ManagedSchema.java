@@ -12,15 +12,21 @@ import dev.hedgerow.schema.language.ManagedDeclarations;
  *     which of those parts exist, and the types of their values
  */
 public record ManagedSchema(Schema declared, Schema current) {
-    /** How far a text may disagree with the source. */
+    /** The age of a schema text, which decides how its differences from the source are treated. */
     public enum Age {
         /**
-         * Its author can correct it, so another type of a property stays, and is rejected later.
+         * The text can still be edited, so a property type that differs from the source's stays,
+         * and is rejected later.
          */
         PRESENT,
-        /** It cannot be edited any more, so the source's types of properties replace its own. */
+        /**
+         * The text cannot be edited any more, so the source's types of properties replace its own.
+         */
         RECORDED,
-        /** A later one replaces it, so it also loses what refers to parts that no longer exist. */
+        /**
+         * A later text replaces this one, so it also loses what refers to parts that no longer
+         * exist.
+         */
         SUPERSEDED
     }
 

@@ -33,7 +33,7 @@ public final class Schema implements HeapSize {
     /** The name of the node type for the queries that belong to a graph. */
     public static final String QUERIES = "_Query";
 
-    /** That type. */
+    /** The system type named {@link #QUERIES}. */
     public static final NodeType QUERY = SystemTypes.QUERY;
 
     /** The hidden type for the mappings of datasets. Hidden types are found only by number. */

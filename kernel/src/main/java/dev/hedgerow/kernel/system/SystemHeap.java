@@ -44,7 +44,7 @@ public final class SystemHeap implements Heap {
         return capacity > 0 && used > capacity / 100 * percent;
     }
 
-    /** G1 can give it the whole heap. */
+    /** The maximum size of the old generation, which with G1 is the whole heap. */
     private static long oldGeneration() {
         return ManagementFactory.getMemoryPoolMXBeans().stream()
                 .filter(pool -> pool.getType() == MemoryType.HEAP)

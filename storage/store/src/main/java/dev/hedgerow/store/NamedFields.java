@@ -193,7 +193,8 @@ public final class NamedFields {
     }
 
     /**
-     * Returns the name of the first marked restriction. Callers check those that they know first.
+     * Returns the name of the first marked restriction. Callers first handle the restrictions that
+     * they know.
      */
     public Optional<String> unknownRestriction() {
         for (int i = 0; i < pairs.size(); i += 2) {

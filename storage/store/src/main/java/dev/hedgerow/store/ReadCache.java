@@ -55,7 +55,10 @@ public final class ReadCache<K, V> {
         }
     }
 
-    /** The same in a snapshot of the caller. A transaction is none, because it has to read. */
+    /**
+     * Like {@link #get(Object, Function)}, in the caller's snapshot. It takes no transaction, whose
+     * read set a cache hit would leave incomplete.
+     */
     public V get(Store.Snapshot now, K key, Function<Store.Snapshot, V> derive) {
         Derived<V> known = entries.getIfPresent(key);
         if (known != null && known.holdsIn(now)) {

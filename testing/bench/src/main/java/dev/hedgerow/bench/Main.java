@@ -29,9 +29,9 @@ import java.util.Optional;
  * Python that has LadybugDB or DoltLite, and {@code --only=PATTERN} the queries or workloads.
  * {@code --before=DIRECTORY} is the distribution of another build (for {@code features}, a Python
  * with its wheels), {@code --neo4j=DIRECTORY} that of Neo4j, and {@code --falkordb=DIRECTORY} that
- * of FalkorDB. {@code --scale}, {@code --effort} and {@code --rounds} shorten or lengthen {@code
- * bolt}, the first two {@code trees} and {@code sources}, and the first and the last {@code peers},
- * {@code features} and {@code served}.
+ * of FalkorDB. {@code --scale}, {@code --effort} and {@code --rounds} shorten or lengthen a run:
+ * {@code bolt} takes all three, {@code trees} and {@code sources} take scale and effort, and {@code
+ * peers}, {@code features} and {@code served} take scale and rounds.
  */
 public final class Main {
     private static final String PEER = "--peer=";

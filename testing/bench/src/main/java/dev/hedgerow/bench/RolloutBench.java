@@ -74,7 +74,9 @@ record RolloutBench(Postgres postgres, MeasuredServer server, int customers, Rep
         report.line("no source has paused, and the change has refreshed no other graph");
     }
 
-    /** The log does not name the tenant of the line, whose order is not in its transaction. */
+    /**
+     * The line is inserted in a transaction without its order, so the log does not show its tenant.
+     */
     private void changeOneTenant() throws IOException, SQLException {
         CLOCK.sleep(SETTLING);
         List<Source> before = sources();

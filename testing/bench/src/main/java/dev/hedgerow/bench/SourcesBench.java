@@ -29,8 +29,8 @@ import java.util.stream.LongStream;
  *
  * @param before another build, for {@code follow}
  * @param only one of those three parts, or empty for all
- * @param scale of the 1,000 graphs
- * @param effort of the 10 seconds of a round
+ * @param scale a factor for the 1,000 graphs
+ * @param effort a factor for the 10 seconds of a round
  */
 record SourcesBench(Optional<Path> before, String only, double scale, double effort)
         implements Benchmark {

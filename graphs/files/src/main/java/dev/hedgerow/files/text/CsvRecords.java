@@ -78,7 +78,7 @@ final class CsvRecords extends CsvCallbackHandler<CsvRecords> {
         return texts;
     }
 
-    /** Makes the spaces around fields without quotes padding. */
+    /** From now on, removes the spaces around unquoted fields. */
     void stripFields() {
         stripsFields = true;
     }
@@ -108,7 +108,7 @@ final class CsvRecords extends CsvCallbackHandler<CsvRecords> {
         return offsets[field];
     }
 
-    /** Spares most records the patterns of {@link CsvTotals}. */
+    /** A cheap test, so that {@link CsvTotals} need not run its patterns on most records. */
     boolean beginsLikeTotal() {
         int found = letters(bytes);
         for (int each : TOTAL_LETTERS) {

@@ -94,7 +94,7 @@ public final class CsvSource extends BatchSource implements StreamSource {
         }
     }
 
-    /** The first characters, which are read again. */
+    /** Peeks at the first characters, without consuming them. */
     private static String head(BufferedReader text) throws IOException {
         var head = CharBuffer.allocate(HEADER_MAX - 1);
         text.mark(HEADER_MAX);

@@ -38,10 +38,12 @@ final class CsvTotals {
 
     private int previousValues;
 
-    /** Names the last row if it has the sums under another label; else empty. */
+    /**
+     * The label and line of the last row, if it has the sums but no word like Total; else empty.
+     */
     private String lastSums = "";
 
-    /** A column under one decimal mark. */
+    /** The running sums of a column, read with one of the two decimal marks. */
     private static final class Sum {
         /** The number in the current row, or 0; and the reciprocal of its last digit's unit. */
         double value;
@@ -100,7 +102,7 @@ final class CsvTotals {
                 balance += own > 0 ? 1 : -1;
             }
         }
-        // Beside averages, only the empty fields tell a sum from a coincidence.
+        // If other columns have averages, only empty fields distinguish a sum from a coincidence.
         boolean hasGap = values < previousValues;
         lastSums = "";
         boolean isTotals =

@@ -93,7 +93,7 @@ final class PackedLists {
         return hasTie ? List.copyOf(reals) : reals;
     }
 
-    /** A vector could round such a number to another float than it does the number's decimal. */
+    /** Such a double can round to another float than its decimal text, as JSON has it, does. */
     private static boolean isHalfwayBetweenFloats(double number) {
         float nearest = (float) number;
         return nearest != number

@@ -3,7 +3,7 @@ package dev.hedgerow.files.text;
 import dev.hedgerow.files.RowSource;
 import java.util.OptionalLong;
 
-/** A source whose name, progress and end are those of one stream. */
+/** A source that delegates its name, progress and closing to one {@link Input}. */
 interface StreamSource extends RowSource {
     Input input();
 

@@ -259,7 +259,7 @@ public final class ColumnProfile {
     }
 
     private void keepFormats(Object value) {
-        // under vat, 19% is a rate and 123456789 an identifier
+        // in a column named vat, 19% is a rate, but 123456789 is an identifier
         if (isNamedAsText && formats.size() > 1 && Amounts.currency(value.toString()).isEmpty()) {
             formats.retainAll(EnumSet.of(ValueFormat.JSON, ValueFormat.TEXT));
         }

@@ -162,7 +162,7 @@ final class Moments {
         return local.toInstant(offsets.getFirst()).toString();
     }
 
-    /** The U is that of UTC. */
+    /** Whether a character can begin an offset: Z, a sign, or the U of UTC. */
     static boolean beginsOffset(int c) {
         return c == 'Z' || c == 'z' || c == '+' || c == '-' || c == 'U';
     }

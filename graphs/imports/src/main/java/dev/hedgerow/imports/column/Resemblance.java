@@ -50,7 +50,7 @@ final class Resemblance {
         }
     }
 
-    /** Notes a value that leaves the column no format but text. The first one counts. */
+    /** Records a value that forces the column to be text. Only the first one is kept. */
     void addOdd(Object value) {
         if (odd.isEmpty()) {
             odd = Optional.of("%.100s".formatted(value));

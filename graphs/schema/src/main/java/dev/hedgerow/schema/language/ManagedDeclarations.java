@@ -75,7 +75,10 @@ public final class ManagedDeclarations {
         return all;
     }
 
-    /** The graph rejects that rename. With both names, the text would add a part instead. */
+    /**
+     * Whether the text renames a type of the source. That type is then not added, so that the graph
+     * rejects the rename instead of creating a second type.
+     */
     private boolean isRenamed(Declaration source, Schema current) {
         return written.stream()
                 .anyMatch(each ->
@@ -158,7 +161,7 @@ public final class ManagedDeclarations {
                 own.name(),
                 isOutdated ? stored.type() : own.type(),
                 own.nullable(),
-                // they were written for values of another type
+                // the text's annotations were written for values of another type
                 isOutdated && age == Age.SUPERSEDED && !isKey(own)
                         ? declared
                         : union(own.marks(), declared));
@@ -177,7 +180,7 @@ public final class ManagedDeclarations {
         return marks.stream().filter(each -> !names.contains(each.name().text())).toList();
     }
 
-    /** With those of its interfaces. */
+    /** The properties of a type, including those of its interfaces. */
     private List<PropertySyntax> properties(Declaration type) {
         List<String> names = type instanceof NodeSyntax node ? texts(node.interfaces()) : List.of();
         return Stream.concat(

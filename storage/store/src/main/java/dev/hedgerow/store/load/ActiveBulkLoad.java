@@ -140,7 +140,7 @@ public final class ActiveBulkLoad implements BulkLoad {
         try {
             rows.close();
         } finally {
-            // Without rows, there are no ranges to search for them.
+            // A load without rows leaves nothing to clean up, so its ranges need no scan.
             cleaner.close(
                     new LoadRecord(
                             begun, Optional.empty(), rows.count() == 0 ? List.of() : ranges, ""));

@@ -211,7 +211,7 @@ public final class Replica implements AutoCloseable {
         CommitTimestamp stamp = entry.stamp();
         // rows of bulk loads are invisible before the load is published
         List<Versioned> changes = withoutLoaded(entry.writes());
-        // each pass over a large entry waits for memory, and most concern only these few rows
+        // a pass over a large entry is slow, and most passes need only the store's own rows
         List<Versioned> own = ofStore(changes);
         List<LoadRecord> records = group == RaftGroups.SYSTEM ? records(own) : List.of();
         List<KeyRange> loaded =

@@ -22,7 +22,9 @@ final class IntervalCompaction {
     /** A larger interval would keep other compactions waiting for too long. */
     private static final long ISOLATED_BYTES_MAX = 64 << 20;
 
-    /** Fewer bytes are rewritten about as fast as the options are changed. */
+    /**
+     * If fewer bytes lie outside the interval, rewriting them costs no more than changing options.
+     */
     private static final long SPARED_BYTES_MIN = 8 << 20;
 
     private final RocksDB rocks;
@@ -83,8 +85,8 @@ final class IntervalCompaction {
     }
 
     /**
-     * Java's {@code getPropertiesOfTablesInRange} returns no map, and the counts in the metadata of
-     * files can be missing.
+     * Reads the properties of all tables, because RocksJava's {@code getPropertiesOfTablesInRange}
+     * returns no map, and the counts in the metadata of files can be missing.
      */
     private boolean hasTombstones() throws RocksDBException {
         Set<String> overlapping =

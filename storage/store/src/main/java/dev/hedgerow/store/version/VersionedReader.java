@@ -52,8 +52,8 @@ public final class VersionedReader implements Reader, AutoCloseable {
     private int cursorVersion;
 
     /**
-     * The cursor has no entry from the first of these stored keys to before the second. New keys
-     * are often neighbours, so a transaction that checks thousands of them needs few seeks.
+     * The cursor has no entry in the range of stored keys {@code [gapFrom, gapTo)}. New keys are
+     * often neighbours, so a transaction that checks thousands of them needs few seeks.
      */
     private byte[] gapFrom = END;
 

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * One workload on all lanes. They take turns, so that a change in the machine's speed affects them
- * alike. A lane that fails drops out.
+ * Runs one workload on every {@link Lane}. The lanes take turns, so that a change in the machine's
+ * speed affects them alike. A lane that fails drops out.
  */
 final class Contest {
     /** Each lane is in one of the maps, under its name. */

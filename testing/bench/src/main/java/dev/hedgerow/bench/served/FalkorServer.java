@@ -75,7 +75,7 @@ final class FalkorServer extends Server {
         return List.of(lane);
     }
 
-    /** It has no JIT compiler. */
+    /** Short, because FalkorDB has no JIT compiler. */
     @Override
     Duration warmUp() {
         return Duration.ofMillis(200);

@@ -26,7 +26,10 @@ final class Measurement {
     /** Each client has this many more answers checked, which covers both writes of the mix. */
     private static final int CHECKED_EACH = 12;
 
-    /** Hedgerow closes an HTTP connection after 30 idle seconds, which other lanes can take. */
+    /**
+     * Hedgerow closes an HTTP connection after 30 idle seconds, and the other lanes' turns can take
+     * that long.
+     */
     private static final long IDLE_NANOS_MAX = 20_000_000_000L;
 
     private record Round(long nanos, long cpuNanos, long compilerNanos, long[] latencies) {}
@@ -75,7 +78,9 @@ final class Measurement {
         throw new IOException(workload.total().get() + " must return a number, got " + rows);
     }
 
-    /** Runs for the server's least time, and up to eight times as long while it compiles. */
+    /**
+     * Runs for the server's minimum warm-up time, and up to eight times as long while it compiles.
+     */
     void warmUp() throws IOException, InterruptedException {
         long least = server.warmUp().toNanos();
         long spent = 0;

@@ -17,7 +17,7 @@ abstract class Server implements AutoCloseable {
 
     abstract long pid();
 
-    /** The first one loads the data. */
+    /** The lanes of this server. The first one loads the data. */
     abstract List<Lane> lanes();
 
     /** The least time for which a workload warms a lane up. */
