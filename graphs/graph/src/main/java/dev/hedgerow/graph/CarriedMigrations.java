@@ -56,12 +56,12 @@ public final class CarriedMigrations {
     /** The files of the migrations that ran on a state which lacks writes of this target commit. */
     public List<String> stale(CommitTimestamp target) {
         return commits.entrySet().stream()
-                .filter(each -> misses(new ViewAddress.AtCommit(each.getValue()), target))
+                .filter(each -> missesWrites(new ViewAddress.AtCommit(each.getValue()), target))
                 .map(Map.Entry::getKey)
                 .toList();
     }
 
-    private boolean misses(ViewAddress migration, CommitTimestamp target) {
+    private boolean missesWrites(ViewAddress migration, CommitTimestamp target) {
         try (var seen = open(migration);
                 var ours = open(new ViewAddress.AtCommit(target))) {
             return MissingCommits.anyWithRows(seen.layers(), ours.layers(), graph.id())

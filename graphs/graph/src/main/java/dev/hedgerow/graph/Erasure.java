@@ -1,8 +1,8 @@
 package dev.hedgerow.graph;
 
 import dev.hedgerow.files.Row;
+import dev.hedgerow.graph.erase.ErasedNodeGuard;
 import dev.hedgerow.graph.erase.Eraser;
-import dev.hedgerow.graph.erase.ReturningNodes;
 import dev.hedgerow.graph.erase.Subject;
 import dev.hedgerow.graph.erase.Traces;
 import dev.hedgerow.graph.storage.GraphContext;
@@ -174,6 +174,6 @@ public final class Erasure {
      * erased node again.
      */
     public Iterator<Row> withoutErased(String branch, Iterator<Row> rows) {
-        return ReturningNodes.refusing(graph, branch, rows);
+        return ErasedNodeGuard.wrap(graph, branch, rows);
     }
 }

@@ -65,7 +65,7 @@ public final class GraphMarks {
                         List.copyOf(new TreeSet<>(all)));
         if (!entry.equals(old)) {
             Graphs.encode(entry).update(tx, Graphs.graphKey(graph));
-            Graphs.noteHidden(tx, entry);
+            Graphs.flagTenantIfHiding(tx, entry);
         }
     }
 
@@ -80,11 +80,11 @@ public final class GraphMarks {
     /** Records what a source computes, so that it is hidden whenever one of its inputs is. */
     public static void derive(
             Transaction tx, GraphId graph, List<HiddenProperties.Derivation> derivations) {
-        HiddenMarks.derive(tx, graph, derivations);
+        HiddenMarks.addDerivations(tx, graph, derivations);
     }
 
     /** Whether any graph of a tenant has had hidden properties in this cell. */
     public static boolean existIn(Reader reader, String tenant) {
-        return reader.get(GraphKeys.hides(tenant)).isPresent();
+        return reader.get(GraphKeys.tenantHidingFlag(tenant)).isPresent();
     }
 }

@@ -207,13 +207,13 @@ public final class Graphs {
         requireFree(tx, entry.tenant(), entry.name());
         tx.put(GraphKeys.name(entry.tenant(), entry.name()), Tuple.of(entry.id().value()));
         encode(entry).put(tx, GraphKeys.GRAPH, graphKey(entry.id()));
-        noteHidden(tx, entry);
+        flagTenantIfHiding(tx, entry);
     }
 
-    /** See {@link GraphKeys#hides}. */
-    static void noteHidden(Transaction tx, CatalogEntry graph) {
+    /** See {@link GraphKeys#tenantHidingFlag}. */
+    static void flagTenantIfHiding(Transaction tx, CatalogEntry graph) {
         if (!graph.hidden().isEmpty()) {
-            tx.put(GraphKeys.hides(graph.tenant()), Tuple.of());
+            tx.put(GraphKeys.tenantHidingFlag(graph.tenant()), Tuple.of());
         }
     }
 
@@ -549,7 +549,7 @@ public final class Graphs {
                         entry.actor(),
                         entry.hidden());
         encode(named).update(tx, graphKey(entry.id()));
-        noteHidden(tx, named);
+        flagTenantIfHiding(tx, named);
         return named;
     }
 

@@ -164,7 +164,7 @@ public final class UniqueClaims {
         }
         var moves = new ArrayList<Move>();
         for (Change change : changes) {
-            UniqueCheck.eachMove(
+            UniqueCheck.eachClaimOrRelease(
                     rows.of(change.type()),
                     () -> Ref.of(change),
                     change.oldValues().orElse(null),

@@ -158,7 +158,7 @@ public final class ChangeChecker implements AutoCloseable {
                                     pending.prepare(values, change.place(), violations::add));
             Ref ref = change.ref();
             for (Constraint.Unique unique : pending.uniques().keySet()) {
-                UniqueCheck.eachMove(
+                UniqueCheck.eachClaimOrRelease(
                         ref,
                         pending.held(target.state(), unique, ref, change.before()),
                         prepared.flatMap(each -> each.unique(unique, ref)),

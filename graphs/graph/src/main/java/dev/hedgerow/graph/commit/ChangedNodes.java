@@ -14,8 +14,8 @@ import java.util.function.Predicate;
 
 /** The nodes of a commit by type and key, to be read together with its relationships. */
 final class ChangedNodes implements AutoCloseable {
-    private static final byte[] THERE = {0};
-    private static final byte[] GONE = {1};
+    private static final byte[] PRESENT = {0};
+    private static final byte[] DELETED = {1};
     private static final byte NEW = 2;
 
     private final TargetBranch target;
@@ -48,7 +48,7 @@ final class ChangedNodes implements AutoCloseable {
             byte[] value = ByteBuffer.allocate(1 + location.length).put(NEW).put(location).array();
             records.add(node.type().type(), node.ownKey(), value);
         } else if (areEndsChecked && !(areUpdatesSeen && node.kind() == Change.Kind.UPDATED)) {
-            records.add(node.type().type(), node.ownKey(), node.exists() ? THERE : GONE);
+            records.add(node.type().type(), node.ownKey(), node.exists() ? PRESENT : DELETED);
         }
     }
 
@@ -71,7 +71,7 @@ final class ChangedNodes implements AutoCloseable {
         Lookup stored = target.lookup(space -> space.rowPrefix(type));
         return key -> {
             if (changed.has(key)) {
-                return Objects.requireNonNull(changed.peek()).value()[0] != GONE[0];
+                return Objects.requireNonNull(changed.peek()).value()[0] != DELETED[0];
             }
             Key row = prefix.with(key, 0, key.length);
             if (seen.test(row) || found.contains(row)) {

@@ -75,13 +75,13 @@ public final class RowChange {
     }
 
     /** Marks a row that stays as it is, and only takes part in the checks of other rows. */
-    public RowChange unchanged() {
+    public RowChange markUnchanged() {
         effect = Effect.UNCHANGED;
         return this;
     }
 
     /** Marks a row with an invalid value. It exists for its relationships, and is not written. */
-    public RowChange refused() {
+    public RowChange markRefused() {
         effect = Effect.REFUSED;
         return this;
     }
@@ -97,12 +97,12 @@ public final class RowChange {
      *
      * @param entry the number of its only unique constraint and its values, encoded; or empty
      */
-    public RowChange validated(byte[] entry) {
+    public RowChange markValidated(byte[] entry) {
         uniqueEntry = entry;
         return this;
     }
 
-    /** What {@link #validated} got, or null. */
+    /** What {@link #markValidated} got, or null. */
     byte @Nullable [] uniqueEntry() {
         return uniqueEntry;
     }

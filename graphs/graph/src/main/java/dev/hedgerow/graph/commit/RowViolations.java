@@ -82,7 +82,7 @@ public final class RowViolations {
     }
 
     /** Reports two stored rows that violate a new unique rule. */
-    public static Violation storedAlike(
+    public static Violation storedDuplicate(
             RowMapper rows, TypeChange change, UniqueCheck.Duplicate duplicate) {
         EntityKey one = rows.key(duplicate.claimant(rows.schema()));
         return alike(

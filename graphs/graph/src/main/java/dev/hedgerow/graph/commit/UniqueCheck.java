@@ -62,7 +62,7 @@ public final class UniqueCheck implements AutoCloseable {
     }
 
     /** Receives the values that a row claims or releases, after the number of their constraint. */
-    public interface Moves {
+    public interface ClaimConsumer {
         void accept(Ref entity, Tuple values, boolean isClaim);
     }
 
@@ -89,16 +89,16 @@ public final class UniqueCheck implements AutoCloseable {
     }
 
     /** Passes what a change of a row releases and claims. Null stands for no row. */
-    public static void eachMove(
+    public static void eachClaimOrRelease(
             TypeRowCodec type,
             Supplier<Ref> ref,
             @Nullable Map<Integer, Object> before,
             @Nullable Map<Integer, Object> after,
-            Moves out) {
+            ClaimConsumer out) {
         for (Constraint.Unique unique : type.uniques()) {
             if (!type.keeps(unique, before, after)) {
                 Ref row = ref.get();
-                eachMove(
+                eachClaimOrRelease(
                         row,
                         type.unique(unique, row, before),
                         type.unique(unique, row, after),
@@ -107,7 +107,7 @@ public final class UniqueCheck implements AutoCloseable {
         }
     }
 
-    static void eachMove(Ref row, Optional<Tuple> before, Optional<Tuple> after, Moves out) {
+    static void eachClaimOrRelease(Ref row, Optional<Tuple> before, Optional<Tuple> after, ClaimConsumer out) {
         if (!before.equals(after)) {
             before.ifPresent(values -> out.accept(row, values, false));
             after.ifPresent(values -> out.accept(row, values, true));
@@ -118,7 +118,7 @@ public final class UniqueCheck implements AutoCloseable {
             RowChange row,
             @Nullable Map<Integer, Object> before,
             @Nullable Map<Integer, Object> after) {
-        eachMove(
+        eachClaimOrRelease(
                 row.type().rows(),
                 row::ref,
                 before,

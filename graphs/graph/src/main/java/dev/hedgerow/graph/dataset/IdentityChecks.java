@@ -40,7 +40,7 @@ final class IdentityChecks {
     /** Checks a row that only the files have. */
     void checkNew(MergedRow row, Map<Integer, Object> theirs) {
         if (!erased.isEmpty() && erased.has(row.ref())) {
-            refusal.add(row, "was erased", ErasedNodes.fix(datasets.rows.key(row.ref())));
+            refusal.add(row, "was erased", ErasedNodes.advice(datasets.rows.key(row.ref())));
         }
         EntityType type = row.type.type();
         convertedKeys

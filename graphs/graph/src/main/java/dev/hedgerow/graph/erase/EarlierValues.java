@@ -203,16 +203,16 @@ final class EarlierValues {
      * Bans imports from setting the erased values again, or with {@code mayReturn} lifts the rows'
      * bans.
      */
-    void remember(boolean mayReturn) {
+    void updateImportBans(boolean mayReturn) {
         for (Ref row : selected.keySet()) {
             if (mayReturn) {
-                change((tx, erased) -> erased.values(row).forEach(tx::delete));
+                inTransaction((tx, erased) -> erased.values(row).forEach(tx::delete));
             } else {
                 stored.of(row)
                         .flatMap(version -> lost(row, version).entrySet().stream())
                         .gather(Gatherers.windowFixed(VALUES_MAX))
                         .forEach(some ->
-                                change((tx, erased) ->
+                                inTransaction((tx, erased) ->
                                         some.forEach(each ->
                                                 tx.put(
                                                         erased.key(
@@ -224,7 +224,7 @@ final class EarlierValues {
         }
     }
 
-    private void change(BiConsumer<Transaction, ErasedNodes> work) {
+    private void inTransaction(BiConsumer<Transaction, ErasedNodes> work) {
         var _ =
                 graph.store()
                         .transact(tx -> {

@@ -86,12 +86,12 @@ public final class Eraser {
         TypeHistory schemas = schemas();
         Subject whole = new NodeIdentity(graph, schemas).complete(subject, stored);
         var _ = deletable(whole);
-        return new Occurrences(graph, schemas, stored, whole).find(otherTexts);
+        return new ErasureDryRun(graph, schemas, stored, whole).find(otherTexts);
     }
 
     /** See {@code Erasure.search}. */
     public boolean search(Subject planned, LongConsumer progress, Consumer<String> waiting) {
-        if (!planned.hasKeys()) {
+        if (!planned.erasesSingleRows()) {
             return true;
         }
         var stored = new StoredRows(graph, graph.store().versions().settle(waiting));
@@ -101,7 +101,7 @@ public final class Eraser {
                 || Stream.<Ref>concat(subject.nodes().stream(), subject.edges().stream())
                         .anyMatch(row -> stored.of(row).findAny().isPresent())
                 || !new EarlierValues(graph, schemas(), stored, subject.earlier()).isEmpty()
-                || (traces.hasKeys()
+                || (traces.erasesSingleRows()
                         && stored.spaces().stream()
                                 .anyMatch(space -> LogScrubber.lists(space, stored, traces)));
     }
@@ -215,9 +215,9 @@ public final class Eraser {
             Subject subject = withAllKeys(next.get(), stored, progress);
             // Keys and names are stored first, because the rows that have them will be gone.
             var _ = graph.store().transact(tx -> plan(tx, subject));
-            remember(subject, stored);
+            updateImportBans(subject, stored);
             new EarlierValues(graph, schemas(), stored, subject.earlier())
-                    .remember(subject.mayReturn());
+                    .updateImportBans(subject.mayReturn());
             scrub(subject, actor, progress, waiting);
             next = subject.next();
         }
@@ -227,7 +227,7 @@ public final class Eraser {
      * Bans imports and pushes from creating the nodes again, or lifts that ban. It must run before
      * the rows are erased, because it derives ids from their values.
      */
-    private void remember(Subject subject, StoredRows stored) {
+    private void updateImportBans(Subject subject, StoredRows stored) {
         TypeHistory schemas = schemas();
         RowMapper rows = graph.rows(schemas.versions().getLast().version());
         Stream<NodeRef> nodes = subject.nodes().stream();
@@ -235,7 +235,7 @@ public final class Eraser {
             var unified = new UnifiedNodes(rows, schemas, stored);
             nodes =
                     nodes.filter(node -> rows.of(node).isOpen())
-                            .flatMap(node -> Stream.concat(Stream.of(node), unified.derived(node)));
+                            .flatMap(node -> Stream.concat(Stream.of(node), unified.derivedIds(node)));
         }
         nodes.distinct()
                 .gather(Gatherers.windowFixed(NODES_MAX))
@@ -268,7 +268,7 @@ public final class Eraser {
         for (int pass = 0; pass < PASSES_MAX; pass++) {
             boolean wasAtAHead = deleteAtHeads(subject, actor);
             graph.store().transact(this::abortWriters);
-            var edits = new Edits(graph, id, subject.hasKeys());
+            var edits = new Edits(graph, id, subject.erasesSingleRows());
             CommitTimestamp upTo = graph.store().versions().settle(waiting);
             var earlier =
                     new EarlierValues(
@@ -291,7 +291,7 @@ public final class Eraser {
     }
 
     private Subject withAllKeys(Subject planned, StoredRows stored, LongConsumer progress) {
-        if (!planned.hasKeys()) {
+        if (!planned.erasesSingleRows()) {
             return planned;
         }
         var identity = new NodeIdentity(graph, schemas());

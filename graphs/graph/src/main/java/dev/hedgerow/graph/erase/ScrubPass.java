@@ -129,7 +129,7 @@ final class ScrubPass {
         if (traces.hasType(number)) {
             erase(space.ofType("c", number), INDEXES, _ -> true);
             erase(space.ofType("z", number), INDEXES, _ -> true);
-        } else if (!traces.hasKeys() || number == Schema.DATASET.number()) {
+        } else if (!traces.erasesSingleRows() || number == Schema.DATASET.number()) {
             for (Version version : versions(space.rows(type))) {
                 version.value()
                         .flatMap(row -> traces.stripped(GraphKeys.ref(type, version.key()), row))
@@ -154,7 +154,7 @@ final class ScrubPass {
                 key -> hasRule(number, key) || isErased(GraphKeys.indexed(type, key), key));
         for (Version version : versions(space.ofType("y", number))) {
             boolean namesRow =
-                    traces.hasKeys()
+                    traces.erasesSingleRows()
                             && version.value()
                                     .map(Tuple::decode)
                                     .filter(filled -> filled.size() > 1 && !filled.isNull(1))
@@ -198,7 +198,7 @@ final class ScrubPass {
      */
     private void scrubUniques(BranchKeys space, EntityType type, Optional<Segment> ancestors) {
         KeyRange all = space.ofType("u", type.number());
-        if (!traces.hasKeys()) {
+        if (!traces.erasesSingleRows()) {
             erase(all, INDEXES, key -> hasRule(type.number(), key));
             return;
         }

@@ -100,7 +100,7 @@ public record Subject(
     }
 
     /** Whether it names rows, and not types and properties. */
-    boolean hasKeys() {
+    boolean erasesSingleRows() {
         return types.isEmpty() && properties.isEmpty();
     }
 

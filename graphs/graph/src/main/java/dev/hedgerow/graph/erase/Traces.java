@@ -119,7 +119,7 @@ public final class Traces {
     }
 
     /** Whether single rows, or their earlier values, are erased. */
-    boolean hasKeys() {
+    boolean erasesSingleRows() {
         return !rows.isEmpty() || !changed.isEmpty();
     }
 
@@ -135,7 +135,7 @@ public final class Traces {
 
     /** False if the erasure only removes properties from all rows. */
     boolean hasRows() {
-        return hasKeys() || !subject.types().isEmpty();
+        return erasesSingleRows() || !subject.types().isEmpty();
     }
 
     boolean hasType(int type) {

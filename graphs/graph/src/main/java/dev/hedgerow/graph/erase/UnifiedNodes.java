@@ -132,7 +132,7 @@ final class UnifiedNodes {
     }
 
     /** The ids that an import would derive from the unique values of a node. */
-    Stream<NodeRef> derived(NodeRef node) {
+    Stream<NodeRef> derivedIds(NodeRef node) {
         var ids = new OpenRow.DerivedIds(rows.schema());
         return stored.of(node)
                 .filter(_ -> node.type() == type)

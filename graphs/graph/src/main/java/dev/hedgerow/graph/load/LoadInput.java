@@ -227,7 +227,7 @@ final class LoadInput implements AutoCloseable {
      * Resets the count of deletions for {@link #reported}, and returns the consumer that must get
      * each change.
      */
-    Consumer<RowChange> counter() {
+    Consumer<RowChange> startCountingDeletions() {
         deleted = new Counts.Tally();
         return change -> {
             if (joined.isPresent() && change.isWritten() && !change.exists()) {

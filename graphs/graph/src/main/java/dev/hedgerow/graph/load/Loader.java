@@ -360,9 +360,9 @@ public final class Loader {
                                 target,
                                 sink,
                                 violations,
-                                first.map(each -> options.withTargetOrder(each::targets))
+                                first.map(each -> options.withTargetOrder(each::eachByTarget))
                                         .orElse(options))) {
-            Consumer<RowChange> out = input.counter().andThen(checker::add);
+            Consumer<RowChange> out = input.startCountingDeletions().andThen(checker::add);
             first.ifPresentOrElse(
                     each -> rows.join(each, out), () -> rows.join(sorted.iterator(), out));
             CheckedChanges changes = checker.finish();
@@ -370,7 +370,7 @@ public final class Loader {
                 throw new WriteRejected(
                         new WriteOutcome.Conflict(target.state().head(), rows.outdated()));
             }
-            WriteRejected.unlessEmpty(violations);
+            WriteRejected.throwIfAny(violations);
             return changes;
         }
     }

@@ -166,7 +166,7 @@ final class ObstacleSearch {
         change.uniques()
                 .forEach((unique, step) -> {
                     if (unique.number() == duplicate.values().number(0)) {
-                        add(step, RowViolations.storedAlike(rows, change, duplicate));
+                        add(step, RowViolations.storedDuplicate(rows, change, duplicate));
                     }
                 });
     }

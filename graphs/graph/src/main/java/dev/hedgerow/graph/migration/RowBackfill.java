@@ -116,7 +116,7 @@ final class RowBackfill {
                                         context.store().transact(OPTIONS, tx -> next(tx, rows)))
                                 .value();
                 if (page instanceof Page.Sortable sortable) {
-                    page = sorted(sortable, progress);
+                    page = runSortedBackfill(sortable, progress);
                 }
                 size = Math.min(sizeMax, 2 * size);
                 context.schemas()
@@ -142,7 +142,7 @@ final class RowBackfill {
     }
 
     /** Does the whole task in one pass. After a concurrent write, it records no progress. */
-    private Page.Written sorted(Page.Sortable next, SchemaMigrationResult.Progress progress) {
+    private Page.Written runSortedBackfill(Page.Sortable next, SchemaMigrationResult.Progress progress) {
         sortedTask = next.task();
         long rows = 0;
         try (var open = BranchSnapshot.open(context, new ViewAddress.Head(branch))) {
@@ -199,7 +199,7 @@ final class RowBackfill {
         if (at.isNull(1)
                 && task > sortedTask
                 && task < types.size()
-                && SortedBackfill.suits(types.get(task))) {
+                && SortedBackfill.appliesTo(types.get(task))) {
             return new Page.Sortable(task, at.number(2), total);
         }
         EntityType type = tasks.get(task);
@@ -251,7 +251,7 @@ final class RowBackfill {
                     new NewEntries(tx, BranchOverlay.of(context, record, tx), type),
                     duplicate ->
                             violations.add(
-                                    RowViolations.storedAlike(rows, types.get(task), duplicate)));
+                                    RowViolations.storedDuplicate(rows, types.get(task), duplicate)));
         }
         if (!violations.isEmpty()) {
             throw ObstacleSearch.prevented(violations.first());

@@ -95,7 +95,7 @@ final class SortedBackfill implements UniqueCheck.Index {
     }
 
     /** Whether the type gets a unique rule, and its rows stay as they are stored. */
-    static boolean suits(TypeChange change) {
+    static boolean appliesTo(TypeChange change) {
         return !change.uniques().isEmpty() && !change.convertsValues();
     }
 
@@ -123,7 +123,7 @@ final class SortedBackfill implements UniqueCheck.Index {
             }
             claims.decide(
                     this,
-                    duplicate -> refuse(RowViolations.storedAlike(mapper, change, duplicate)));
+                    duplicate -> refuse(RowViolations.storedDuplicate(mapper, change, duplicate)));
         }
         if (!violations.isEmpty()) {
             throw ObstacleSearch.prevented(violations.first());

@@ -72,7 +72,7 @@ public record CommitWriter(GraphContext context, Transaction tx, BranchKeys spac
      * Adds the commit's derivation. A migration has the same identity on every branch, so that
      * merges apply its update once.
      */
-    private static Head derived(Head head, CommitPolicy policy) {
+    private static Head withDerivation(Head head, CommitPolicy policy) {
         if (policy.migration().isEmpty() && policy.computed().isEmpty()) {
             return head;
         }
@@ -93,7 +93,7 @@ public record CommitWriter(GraphContext context, Transaction tx, BranchKeys spac
                 GraphKeys.GRAPH,
                 space.commitTuple(),
                 CommitCodec.entry(
-                        derived(policy.origin().map(head::with).orElse(head), policy),
+                        withDerivation(policy.origin().map(head::with).orElse(head), policy),
                         policy.migration().isEmpty() ? counts : counts.plus(ONE_MIGRATION),
                         changes));
         tx.putVersionstamped(GraphKeys.GRAPH, space.headTuple(), Tuple.of(Tuple.COMMIT_STAMP));

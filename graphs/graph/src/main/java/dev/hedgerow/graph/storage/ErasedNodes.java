@@ -85,7 +85,7 @@ public final class ErasedNodes {
     }
 
     /** The advice for a write that would create an erased node again. */
-    public static String fix(EntityKey node) {
+    public static String advice(EntityKey node) {
         return "leave it out, or let an administrator run 'hedgerow erase --allow-return' for "
                 + node;
     }

@@ -49,7 +49,7 @@ public final class GraphKeys {
     }
 
     /** Exists once a graph of the tenant has had hidden properties. */
-    public static Key hides(String tenant) {
+    public static Key tenantHidingFlag(String tenant) {
         return GRAPH.key("hides", tenant);
     }
 

@@ -72,7 +72,7 @@ public final class HiddenMarks {
     }
 
     /** Adds derivations. They are never removed, because the history keeps their outputs. */
-    public static void derive(Transaction tx, GraphId graph, List<Derivation> more) {
+    public static void addDerivations(Transaction tx, GraphId graph, List<Derivation> more) {
         var all = new LinkedHashSet<>(derivations(tx, graph));
         if (all.addAll(more)) {
             tx.put(

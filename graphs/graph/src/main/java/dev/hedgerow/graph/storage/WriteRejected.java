@@ -14,7 +14,7 @@ public final class WriteRejected extends RuntimeException {
     }
 
     /** Refuses a write that has violations. */
-    public static void unlessEmpty(Violations violations) {
+    public static void throwIfAny(Violations violations) {
         if (!violations.isEmpty()) {
             throw new WriteRejected(violations.rejected());
         }

@@ -180,7 +180,7 @@ public final class ChangeSet {
                         entry.before,
                         entry.after);
         change = hasDeletedEnd(entry) ? change.withDeletedEnd() : change;
-        return entry.isChanged ? change : change.unchanged();
+        return entry.isChanged ? change : change.markUnchanged();
     }
 
     private boolean hasDeletedEnd(StagedEntity entry) {

@@ -146,7 +146,7 @@ public final class StatementWriter {
                 var memory = new MemoryReservation()) {
             var encoded = new EncodedRows(target, memory);
             Set<Integer> types = sort(sorter, encoded::add);
-            WriteRejected.unlessEmpty(encoded.invalid);
+            WriteRejected.throwIfAny(encoded.invalid);
             if (isByType) {
                 types.forEach(type ->
                         tx.addReadConflict(
@@ -326,9 +326,9 @@ public final class StatementWriter {
                     checker.add(row);
                 }
             }
-            WriteRejected.unlessEmpty(invalid);
+            WriteRejected.throwIfAny(invalid);
             CheckedChanges checked = checker.finish();
-            WriteRejected.unlessEmpty(violations);
+            WriteRejected.throwIfAny(violations);
             return checked;
         }
     }

@@ -89,7 +89,7 @@ public final class Writer {
     private CheckedChanges check(
             Transaction tx, BranchRecord branch, WriteRequest request, TypedRows typed) {
         Committer.requireSchema(branch, typed.schemaVersion());
-        WriteRejected.unlessEmpty(typed.violations());
+        WriteRejected.throwIfAny(typed.violations());
         request.ifHead().ifPresent(head -> committer.requireHead(tx, branch, head));
         var target =
                 TargetBranch.in(
@@ -119,7 +119,7 @@ public final class Writer {
             }
             CheckedChanges changes =
                     changeSet.check(graphContext, target, violations, CheckOptions.direct());
-            WriteRejected.unlessEmpty(violations);
+            WriteRejected.throwIfAny(violations);
             return changes;
         }
     }

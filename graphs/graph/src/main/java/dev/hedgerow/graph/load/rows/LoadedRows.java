@@ -217,19 +217,19 @@ public final class LoadedRows implements AutoCloseable {
         byte[] after = row.isDeletion() ? null : completed(row, before);
         var change = RowChange.ofRows(row.type(), row.key(), row.encodedLocation(), before, after);
         if (row.isRefused()) {
-            return change.refused();
+            return change.markRefused();
         }
         if (before == null) {
             return after == null
-                    ? change.unchanged()
-                    : row.isValidated() ? change.validated(row.unique()) : change;
+                    ? change.markUnchanged()
+                    : row.isValidated() ? change.markValidated(row.unique()) : change;
         }
         boolean isSame =
                 after != null
                         && !(mode instanceof Mode.Merge)
                         && (Arrays.equals(before, after)
                                 || Objects.equals(change.before(), change.after()));
-        return isSame ? change.unchanged() : change;
+        return isSame ? change.markUnchanged() : change;
     }
 
     /**

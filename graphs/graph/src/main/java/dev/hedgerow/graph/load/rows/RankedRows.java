@@ -264,7 +264,7 @@ public final class RankedRows implements FirstLoad.Rows {
     }
 
     /** See {@link CheckOptions.TargetOrder}. */
-    public void targets(TargetType type, BiConsumer<byte[], Supplier<byte[]>> out) {
+    public void eachByTarget(TargetType type, BiConsumer<byte[], Supplier<byte[]>> out) {
         pages.each(
                 byTarget.getOrDefault(type.type().number(), NONE),
                 (page, key, value, _) ->

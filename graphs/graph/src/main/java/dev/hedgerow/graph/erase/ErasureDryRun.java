@@ -30,7 +30,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The dry run of an erasure: one pass over all stored rows and messages. It writes nothing. */
-final class Occurrences {
+final class ErasureDryRun {
     private static final int VALUES_MAX = 1_000;
     private static final int PLACES_MAX = 10;
 
@@ -68,7 +68,7 @@ final class Occurrences {
         }
     }
 
-    Occurrences(GraphContext graph, TypeHistory schemas, StoredRows stored, Subject subject) {
+    ErasureDryRun(GraphContext graph, TypeHistory schemas, StoredRows stored, Subject subject) {
         this.graph = graph;
         this.schemas = schemas;
         this.stored = stored;

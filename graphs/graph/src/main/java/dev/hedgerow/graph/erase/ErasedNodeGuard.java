@@ -21,11 +21,11 @@ import java.util.Objects;
 import java.util.Optional;
 
 /** Refuses the rows that would create one of the {@link ErasedNodes} again. */
-public final class ReturningNodes {
-    private ReturningNodes() {}
+public final class ErasedNodeGuard {
+    private ErasedNodeGuard() {}
 
     /** See {@code Erasure.withoutErased}. */
-    public static Iterator<Row> refusing(GraphContext graph, String branch, Iterator<Row> rows) {
+    public static Iterator<Row> wrap(GraphContext graph, String branch, Iterator<Row> rows) {
         if (graph.store().transact(tx -> new ErasedNodes(tx, graph.id()).isEmpty())) {
             return rows;
         }
@@ -59,7 +59,7 @@ public final class ReturningNodes {
                                 new Violation(
                                         node.place().toString(),
                                         "this node was erased",
-                                        ErasedNodes.fix(rows.key(ref)));
+                                        ErasedNodes.advice(rows.key(ref)));
                         throw HedgerowException.refused(
                                 Failure.ROWS_INVALID, violation.toString(), List.of(violation));
                     });
