@@ -92,7 +92,7 @@ public final class FileSnapshot implements AutoCloseable {
             claim.measure();
             return found;
         } catch (HedgerowException e) {
-            throw FileLeniency.reworded(e);
+            throw FileSourceOptions.reworded(e);
         } catch (IOException e) {
             throw HedgerowException.ofFile(
                     e,
@@ -112,11 +112,11 @@ public final class FileSnapshot implements AutoCloseable {
                 .map(Location.File::name)
                 .filter(name -> !IN_HIDDEN_TABLE.matcher(name).matches())
                 .forEach(Parts::rejectLog);
-        FileLeniency leniency = FileLeniency.read(location, all);
+        FileSourceOptions sourceOptions = FileSourceOptions.read(location, all);
         Parts.hiddenNote(
                         all.stream()
                                 .map(Location.File::name)
-                                .filter(name -> !name.equals(FileLeniency.FILE))
+                                .filter(name -> !name.equals(FileSourceOptions.FILE))
                                 .toList())
                 .ifPresent(notes::add);
         List<Location.File> listing = visible(all);
@@ -150,7 +150,7 @@ public final class FileSnapshot implements AutoCloseable {
                 bytes.transferTo(target);
             }
             inputs.add(
-                    leniency.input(copy, (_, bytes, _) -> progress.accept(bytes))
+                    sourceOptions.input(copy, (_, bytes, _) -> progress.accept(bytes))
                             .named(name.contains("/") ? name : String.valueOf(copy.getFileName())));
         }
         if (inputs.isEmpty()) {
@@ -162,7 +162,7 @@ public final class FileSnapshot implements AutoCloseable {
                     Failure.TRANSACTION_CONFLICT,
                     "The files of %s changed while they were read; try again".formatted(location));
         }
-        return leniency.withDateFormats(inputs);
+        return sourceOptions.withDateFormats(inputs);
     }
 
     /**
@@ -213,11 +213,11 @@ public final class FileSnapshot implements AutoCloseable {
                                     described(first),
                                     first.examples(),
                                     found.losses().isEmpty()
-                                            ? ", or " + FileLeniency.remedy(first)
+                                            ? ", or " + FileSourceOptions.remedy(first)
                                             : ""));
         }
         found.problems().forEach(each -> notes.add(described(each)));
-        found.notes().forEach(each -> notes.add(FileLeniency.reworded(each)));
+        found.notes().forEach(each -> notes.add(FileSourceOptions.reworded(each)));
         return found;
     }
 

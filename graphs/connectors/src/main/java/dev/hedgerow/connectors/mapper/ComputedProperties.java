@@ -50,10 +50,10 @@ public final class ComputedProperties {
      */
     public boolean canCompute(Map<String, @Nullable Object> row) {
         return all.stream()
-                .allMatch(each -> unchanged(each, row) % Math.max(1, each.inputs().size()) == 0);
+                .allMatch(each -> countUnchangedInputs(each, row) % Math.max(1, each.inputs().size()) == 0);
     }
 
-    private static long unchanged(Compiled property, Map<String, @Nullable Object> row) {
+    private static long countUnchangedInputs(Compiled property, Map<String, @Nullable Object> row) {
         return property.inputs().stream()
                 .filter(each -> row.get(each.name()) == ChangeLog.Cell.UNCHANGED)
                 .count();
@@ -65,7 +65,7 @@ public final class ComputedProperties {
             String place,
             Map<String, @Nullable Object> properties) {
         for (Compiled each : all) {
-            if (unchanged(each, row) > 0) {
+            if (countUnchangedInputs(each, row) > 0) {
                 continue;
             }
             switch (evaluate(each, row)) {

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * expressions and queries for column names, and errs towards too many inputs.
  */
 public final class Derivations {
-    private static final String LETTER = "[\\p{L}\\p{N}_$]";
+    private static final String IDENTIFIER_CHAR = "[\\p{L}\\p{N}_$]";
 
     /** SQL that reads all columns of a row without naming them. */
     private static final Pattern WHOLE_ROW =
@@ -27,7 +27,7 @@ public final class Derivations {
     /** The keywords that can follow a table name, and must not be taken for its alias. */
     private static final String CLAUSE =
             "(?:where|join|inner|left|right|full|cross|on|using|group|order|limit|having|union|except|intersect|window)(?!%s)"
-                    .formatted(LETTER);
+                    .formatted(IDENTIFIER_CHAR);
 
     private Derivations() {}
 
@@ -38,7 +38,7 @@ public final class Derivations {
                 all.add(
                         new Derivation(
                                 List.of(table.type() + "." + each.property()),
-                                properties(table, column -> names(each.expression(), table, column))
+                                properties(table, column -> mentionsColumn(each.expression(), table, column))
                                         .toList()));
             }
             table.query()
@@ -64,8 +64,8 @@ public final class Derivations {
         var inputs = new ArrayList<String>();
         for (TableMap table : tables) {
             boolean isWhole =
-                    takesAll || simpleNames(table).anyMatch(name -> usesRows(text, table, name));
-            properties(table, column -> isWhole || names(text, table, column)).forEach(inputs::add);
+                    takesAll || simpleNames(table).anyMatch(name -> usesWholeRows(text, table, name));
+            properties(table, column -> isWhole || mentionsColumn(text, table, column)).forEach(inputs::add);
         }
         var all = new ArrayList<Derivation>();
         all.add(
@@ -92,12 +92,12 @@ public final class Derivations {
     private static Optional<List<String>> copiedBy(
             String result, String text, List<TableMap> tables) {
         String name = Pattern.quote(unquoted(result));
-        if (pattern("\\)\\s*(as\\s+)?%s(?!%s)".formatted(name, LETTER)).matcher(text).find()) {
+        if (pattern("\\)\\s*(as\\s+)?%s(?!%s)".formatted(name, IDENTIFIER_CHAR)).matcher(text).find()) {
             return Optional.empty();
         }
         return pattern(
                         "(?:select|distinct|,)\\s*(?:%s+\\.)?(?:(%1$s+)\\s+(?:as\\s+)?)?%s\\s*(?:,|from\\b)"
-                                .formatted(LETTER, name))
+                                .formatted(IDENTIFIER_CHAR, name))
                 .matcher(text)
                 .results()
                 .findFirst()
@@ -106,16 +106,16 @@ public final class Derivations {
                 .map(column ->
                         tables.stream()
                                 .flatMap(table ->
-                                        properties(table, each -> names(column, table, each)))
+                                        properties(table, each -> mentionsColumn(column, table, each)))
                                 .toList());
     }
 
     /** Whether a query uses a table, or an alias of it, other than to name one of its columns. */
-    private static boolean usesRows(String text, TableMap table, String name) {
+    private static boolean usesWholeRows(String text, TableMap table, String name) {
         Matcher declaration =
                 pattern(
                                 "\\b(?:from|join)\\s+(?:%s+\\.)?%s(?!%1$s)(?:\\s+(?:as\\s+)?(?!%s)(%1$s+))?(\\s*\\()?"
-                                        .formatted(LETTER, Pattern.quote(name), CLAUSE))
+                                        .formatted(IDENTIFIER_CHAR, Pattern.quote(name), CLAUSE))
                         .matcher(text);
         List<MatchResult> declarations = declaration.results().toList();
         String rest = declaration.replaceAll(" ");
@@ -128,14 +128,14 @@ public final class Derivations {
                         .flatMap(alias ->
                                 pattern(
                                                 "(?<!%s)%s(?!%1$s)(?:\\.(%1$s+))?"
-                                                        .formatted(LETTER, Pattern.quote(alias)))
+                                                        .formatted(IDENTIFIER_CHAR, Pattern.quote(alias)))
                                         .matcher(rest)
                                         .results())
                         .anyMatch(use -> use.group(1) == null || !hasColumn(table, use.group(1)));
     }
 
     private static boolean hasColumn(TableMap table, String name) {
-        return table.columns().stream().anyMatch(column -> names(name, table, column.name()));
+        return table.columns().stream().anyMatch(column -> mentionsColumn(name, table, column.name()));
     }
 
     private static Stream<String> simpleNames(TableMap table) {
@@ -145,7 +145,7 @@ public final class Derivations {
 
     private static boolean reads(TableMap query, String text, TableMap table) {
         return query.reads().stream().anyMatch(read -> read.table().equals(table.table()))
-                || simpleNames(table).anyMatch(name -> has(text, name));
+                || simpleNames(table).anyMatch(name -> containsWord(text, name));
     }
 
     private static Stream<String> properties(TableMap table, Predicate<String> column) {
@@ -154,13 +154,13 @@ public final class Derivations {
                 .map(each -> table.type() + "." + each.property().orElseThrow());
     }
 
-    private static boolean names(String text, TableMap table, String column) {
-        return has(text, column)
-                || table.otherName(column).filter(name -> has(text, name)).isPresent();
+    private static boolean mentionsColumn(String text, TableMap table, String column) {
+        return containsWord(text, column)
+                || table.otherName(column).filter(name -> containsWord(text, name)).isPresent();
     }
 
-    private static boolean has(String text, String word) {
-        return pattern("(?<!%s)%s(?!%1$s)".formatted(LETTER, Pattern.quote(unquoted(word))))
+    private static boolean containsWord(String text, String word) {
+        return pattern("(?<!%s)%s(?!%1$s)".formatted(IDENTIFIER_CHAR, Pattern.quote(unquoted(word))))
                 .matcher(unquoted(text))
                 .find();
     }

@@ -111,7 +111,7 @@ public final class DirectMapper {
                                                 edge(type, key), key.columns(), key.target()))
                                 .toList();
         if (!isJoin && keys.size() == 2 && !isReferenced(table)) {
-            offer(table, keys);
+            suggestRelationshipType(table, keys);
         }
         return TableMap.of(
                 table.name(),
@@ -123,7 +123,7 @@ public final class DirectMapper {
     }
 
     /** Only adds a note, because the catalog cannot tell whether the table is a join table. */
-    private void offer(Database.Table table, List<TableMap.ForeignKey> keys) {
+    private void suggestRelationshipType(Database.Table table, List<TableMap.ForeignKey> keys) {
         notes.add(
                 "%s can be a relationship type: replace its \"references\" with \"ends\": %s"
                         .formatted(table.name(), JsonMapper.shared().writeValueAsString(keys)));

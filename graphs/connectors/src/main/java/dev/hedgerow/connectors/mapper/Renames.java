@@ -51,7 +51,7 @@ final class Renames {
                                 each.property().isPresent()
                                         || each.type().isPresent()
                                         || table.otherName(each.name())
-                                                .flatMap(name -> twin(table, name))
+                                                .flatMap(name -> typedColumn(table, name))
                                                 .isEmpty())
                         .toList();
         return table.withColumns(used)
@@ -65,7 +65,7 @@ final class Renames {
                         UnaryOperator.identity());
     }
 
-    private static Optional<TableMap.Column> twin(TableMap table, String name) {
+    private static Optional<TableMap.Column> typedColumn(TableMap table, String name) {
         return table.column(name)
                 .filter(each -> each.name().equals(name) && each.type().isPresent());
     }

@@ -24,7 +24,7 @@ import tools.jackson.databind.json.JsonMapper;
  * where no foreign key hints that the rows belong to tenants.
  */
 public final class TenantRules {
-    private static final String OWNED =
+    private static final String TENANT_ROWS_ADVICE =
             "leave it out, add the column, map the table of its parent, or select the column with a 'query'";
 
     private final Database database;
@@ -51,7 +51,7 @@ public final class TenantRules {
 
     public SourcePlan plan() {
         // the nearest parent first
-        for (List<TableMap> children = adopted(); !children.isEmpty(); children = adopted()) {
+        for (List<TableMap> children = withNewParents(); !children.isEmpty(); children = withNewParents()) {
             children.forEach(each -> tables.put(each.table(), each));
         }
         return new SourcePlan(
@@ -65,7 +65,7 @@ public final class TenantRules {
      * The tables that can get a parent now, each with that parent. For a join table either end will
      * do, because a relationship needs both.
      */
-    private List<TableMap> adopted() {
+    private List<TableMap> withNewParents() {
         return tables.values().stream()
                 .filter(each -> each.parent().isEmpty() && isUnmarked(each))
                 .flatMap(table -> {
@@ -79,7 +79,7 @@ public final class TenantRules {
     }
 
     private List<TableMap.ForeignKey> parents(TableMap table) {
-        return described(table).stream()
+        return catalogEntry(table).stream()
                 .flatMap(each -> each.foreignKeys().stream())
                 .filter(key ->
                         isFiltered(key.target())
@@ -155,7 +155,7 @@ public final class TenantRules {
                                             .formatted(
                                                     table.table(), key.columns(), key.target())));
             if (table.shared().orElse(false)) {
-                owner(table.table())
+                evidenceOfTenants(table.table())
                         .ifPresent(reason ->
                                 notes.add(
                                         "Every tenant gets all rows of %s, which is marked as shared, although %s"
@@ -183,15 +183,15 @@ public final class TenantRules {
                             Collectors.joining(
                                     " or ", "say whose tenant a row has, with \"parent\": ", ""));
         }
-        return owner(table.table())
-                .map(reason -> reason + ": " + OWNED)
+        return evidenceOfTenants(table.table())
+                .map(reason -> reason + ": " + TENANT_ROWS_ADVICE)
                 .orElse(
                         "if every tenant may read all of it, give it \"shared\": true in the mapping; otherwise "
-                                + OWNED);
+                                + TENANT_ROWS_ADVICE);
     }
 
     /** Why the rows of a table can belong to tenants. */
-    private Optional<String> owner(String table) {
+    private Optional<String> evidenceOfTenants(String table) {
         var seen = new HashSet<>(Set.of(table));
         for (var queue = new ArrayDeque<>(seen); !queue.isEmpty(); ) {
             String next = queue.remove();
@@ -221,11 +221,11 @@ public final class TenantRules {
     private List<TableMap.ForeignKey> links(TableMap table) {
         return Stream.concat(
                         table.links().stream(),
-                        described(table).stream().flatMap(each -> each.links().stream()))
+                        catalogEntry(table).stream().flatMap(each -> each.links().stream()))
                 .toList();
     }
 
-    private Optional<Database.Table> described(TableMap table) {
+    private Optional<Database.Table> catalogEntry(TableMap table) {
         return catalog.computeIfAbsent(
                 table.table(), name -> database.describe(name, table.query()));
     }

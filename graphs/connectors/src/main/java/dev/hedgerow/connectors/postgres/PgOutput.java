@@ -39,7 +39,7 @@ final class PgOutput {
      * The last Relation message since the previous row change. The message for a partition follows
      * the one for its table.
      */
-    private @Nullable Relation described;
+    private @Nullable Relation lastRelation;
 
     /**
      * @param catalog as it was read last. Only the log reveals a partition or a table name that
@@ -81,7 +81,7 @@ final class PgOutput {
             case 'R' -> relation(message);
             case 'I', 'U', 'D' -> change(message, kind == 'I');
             case 'T' -> {
-                described = null;
+                lastRelation = null;
                 for (int i = 0; i < message.getInt(1); i++) {
                     invalidated.put(known(message.getInt(6 + 4 * i)).name(), "was truncated");
                 }
@@ -126,8 +126,8 @@ final class PgOutput {
                             + ":"
                             + message.getInt());
         }
-        described = new Relation(oid, identity, name, fingerprint(layout.toString()), columns);
-        relations.put(oid, described);
+        lastRelation = new Relation(oid, identity, name, fingerprint(layout.toString()), columns);
+        relations.put(oid, lastRelation);
         String known = catalog.get().byOid().getOrDefault(oid, name);
         if (!known.equals(name)) {
             invalidated.put(known, "was renamed");
@@ -140,14 +140,14 @@ final class PgOutput {
 
     private void change(ByteBuffer message, boolean isInsert) {
         Relation relation = known(message.getInt());
-        if (described != null
-                && described.oid() != relation.oid()
+        if (lastRelation != null
+                && lastRelation.oid() != relation.oid()
                 && !catalog.get()
                         .partitions()
-                        .contains(partition(described.oid(), described.identity()))) {
+                        .contains(partition(lastRelation.oid(), lastRelation.identity()))) {
             invalidated.put(relation.name(), "has a new or altered partition");
         }
-        described = null;
+        lastRelation = null;
         Optional<Map<String, @Nullable Object>> before = Optional.empty();
         Optional<Map<String, @Nullable Object>> after = Optional.empty();
         while (message.hasRemaining()) {

@@ -189,10 +189,10 @@ GROUP BY k.oid HAVING jsonb_agg(a.attname) <@ ?::jsonb
                     "a followed table must be logged, as must its partitions, but %s is unlogged or foreign"
                             .formatted(identity.sql()));
         }
-        return identity.harm(hasStoredColumns)
-                .map(harm ->
+        return identity.whyWritesFail(hasStoredColumns)
+                .map(reason ->
                         "%s %s, so PostgreSQL rejects its updates and deletes while it is published"
-                                .formatted(identity.sql(), harm))
+                                .formatted(identity.sql(), reason))
                 .or(() ->
                         Optional.of(
                                         "the replication log does not name the %s of a deleted row"

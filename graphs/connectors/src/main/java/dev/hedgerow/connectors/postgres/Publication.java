@@ -88,10 +88,10 @@ record Publication(String name, boolean isOurs) {
      * The tables that we have added and that DDL has since changed so that the database rejects
      * their updates and deletes while they are published.
      */
-    Set<String> harmful(SqlSession session) {
+    Set<String> tablesWithFailingWrites(SqlSession session) {
         boolean hasStoredColumns = hasStoredColumns(session);
         return ReplicaIdentity.read(session, added(session).keySet()).stream()
-                .filter(each -> each.harm(hasStoredColumns).isPresent())
+                .filter(each -> each.whyWritesFail(hasStoredColumns).isPresent())
                 .map(ReplicaIdentity::table)
                 .collect(Collectors.toSet());
     }

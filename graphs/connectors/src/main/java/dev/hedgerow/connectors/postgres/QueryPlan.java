@@ -89,7 +89,7 @@ final class QueryPlan {
         for (JsonNode input : node.path("Plans")) {
             String role = input.path("Parent Relationship").asString();
             Set<Set<String>> passed =
-                    Set.of("Outer", "Inner").contains(role) ? passed(node, above) : Set.of();
+                    Set.of("Outer", "Inner").contains(role) ? inheritedEqualities(node, above) : Set.of();
             visit(
                     input,
                     RESTRICTED
@@ -101,7 +101,7 @@ final class QueryPlan {
     }
 
     /** The conditions above a node that also restrict its input. */
-    private static Set<Set<String>> passed(JsonNode node, Set<Set<String>> above) {
+    private static Set<Set<String>> inheritedEqualities(JsonNode node, Set<Set<String>> above) {
         if (ROW_WISE.contains(node.path("Node Type").asString())) {
             return above;
         }

@@ -30,7 +30,7 @@ final class QueryReads {
             Pattern.compile(
                     "(?i)\\b((now|age|clock_timestamp)\\s*\\(|current_(date|time|timestamp)\\b|localtime(stamp)?\\b)");
 
-    private static final String LOCKED =
+    private static final String LOCKED_RELATIONS =
             """
             SELECT n.nspname || '.' || c.relname, rn.nspname || '.' || r.relname, r.relkind, CASE r.relkind WHEN 'v' THEN pg_get_viewdef(r.oid) ELSE '' END
             FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace
@@ -43,7 +43,7 @@ final class QueryReads {
      * Finds the called functions that can read tables unseen: user-defined ones that are neither
      * immutable nor in C, and a few known ones in C. It includes the functions behind operators.
      */
-    private static final String OPAQUE =
+    private static final String OPAQUE_FUNCTIONS =
 """
 SELECT DISTINCT proname FROM pg_proc p JOIN pg_language l ON l.oid = prolang
 WHERE provolatile <> 'i'
@@ -93,7 +93,7 @@ WHERE nspname || '.' || relname = ? AND attname = ? AND atttypid = ANY ('{int2,i
         JsonNode explained = explain(query.query().orElseThrow(), own);
         List<Relation> relations =
                 session.query(
-                        LOCKED,
+                        LOCKED_RELATIONS,
                         row ->
                                 new Relation(
                                         row.getString(1),
@@ -181,7 +181,7 @@ WHERE nspname || '.' || relname = ? AND attname = ? AND atttypid = ANY ('{int2,i
                         .toList();
         for (String function :
                 session.query(
-                        OPAQUE, row -> row.getString(1), ReplicationCatalog.json(called), text)) {
+                        OPAQUE_FUNCTIONS, row -> row.getString(1), ReplicationCatalog.json(called), text)) {
             problems.add(
                     new Violation(
                             query.table(),

@@ -77,7 +77,7 @@ record ReplicaIdentity(
      *
      * @param hasStoredColumns whether the publication has the stored generated columns
      */
-    Optional<String> harm(boolean hasStoredColumns) {
+    Optional<String> whyWritesFail(boolean hasStoredColumns) {
         if (isLogged && columns.isEmpty()) {
             return Optional.of("has no replica identity");
         }

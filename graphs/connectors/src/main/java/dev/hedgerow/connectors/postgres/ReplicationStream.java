@@ -57,7 +57,7 @@ final class ReplicationStream implements ChangeLog {
     private TableLayouts layouts = TableLayouts.NONE;
 
     /** The last layouts for which no published table was left with failing writes. */
-    private TableLayouts harmless = TableLayouts.NONE;
+    private TableLayouts checkedLayouts = TableLayouts.NONE;
 
     private Deadline silence;
 
@@ -86,8 +86,8 @@ final class ReplicationStream implements ChangeLog {
         var all = new TreeSet<>(tables);
         all.addAll(publication.added(session).keySet());
         layouts = TableLayouts.read(session, publication.name(), all);
-        if (!layouts.equals(harmless)) {
-            harmless = withdraw(publication.harmful(session)) ? layouts : TableLayouts.NONE;
+        if (!layouts.equals(checkedLayouts)) {
+            checkedLayouts = withdraw(publication.tablesWithFailingWrites(session)) ? layouts : TableLayouts.NONE;
         }
         return layouts.byTable();
     }

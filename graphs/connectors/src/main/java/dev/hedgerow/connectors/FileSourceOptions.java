@@ -26,7 +26,7 @@ import java.util.TreeSet;
  * @param nulls words that mean null
  * @param dateFormats by column, for each file that has it
  */
-record FileLeniency(
+record FileSourceOptions(
         boolean skipBadRows,
         boolean padShortRows,
         List<String> nulls,
@@ -48,7 +48,7 @@ record FileLeniency(
      * Returns the strict defaults if {@link #FILE} is missing. Fails with INVALID_REQUEST for an
      * invalid one.
      */
-    static FileLeniency read(Location location, List<Location.File> listing) {
+    static FileSourceOptions read(Location location, List<Location.File> listing) {
         // A bucket can answer the read of a missing file with FORBIDDEN.
         String text =
                 listing.stream().anyMatch(each -> each.name().equals(FILE))
@@ -86,7 +86,7 @@ record FileLeniency(
             given.forEach((column, pattern) ->
                     formats.put(String.valueOf(column), String.valueOf(pattern)));
         }
-        return new FileLeniency(
+        return new FileSourceOptions(
                 fields.get(SKIP) instanceof Boolean skips && skips,
                 fields.get(PAD) instanceof Boolean pads && pads,
                 fields.get(NULLS) instanceof List<?> words
@@ -164,7 +164,7 @@ record FileLeniency(
                                     .map(word -> '"' + word + '"')
                                     .toList()
                                     .toString());
-            default -> skipping();
+            default -> skipRowsRemedy();
         };
     }
 
@@ -178,7 +178,7 @@ record FileLeniency(
                                         each.fix()
                                                 .replace(
                                                         "skip such rows (--skip-bad-rows)",
-                                                        skipping())
+                                                        skipRowsRemedy())
                                                 .replaceAll(
                                                         " with --skip-lines (\\d+)",
                                                         remedy("", LINES, "$1"))
@@ -210,7 +210,7 @@ record FileLeniency(
                         remedy("", DATES, "{\"COLUMN\": \"$1\"}"));
     }
 
-    private static String skipping() {
+    private static String skipRowsRemedy() {
         return remedy("leave such rows out", SKIP, "true");
     }
 
