@@ -31,25 +31,25 @@ public final class HiddenProperties {
     public static final String ANY_TYPE = "*.";
 
     /** A property of a typed graph, whatever its name. */
-    private record Part(int type, int property) {}
+    private record PropertyId(int type, int property) {}
 
     /**
      * @param isReplaced whether the computed property has replaced this input, so that a mark hides
      *     both
      */
-    private record Input(Part part, boolean isReplaced) {}
+    private record Input(PropertyId part, boolean isReplaced) {}
 
     /** Properties that are computed outside of the schema, and their inputs, all as marks. */
     public record Derivation(List<String> outputs, List<String> inputs) {}
 
-    private final Set<Part> parts;
+    private final Set<PropertyId> parts;
 
     /** By the number of a type, the hidden former key whose values are still its ids. */
     private final Map<Integer, String> formerKeys = new HashMap<>();
 
     private final NavigableSet<String> marks;
 
-    private HiddenProperties(Set<Part> parts, NavigableSet<String> marks) {
+    private HiddenProperties(Set<PropertyId> parts, NavigableSet<String> marks) {
         this.parts = parts;
         this.marks = marks;
     }
@@ -113,7 +113,7 @@ public final class HiddenProperties {
                             .filter(source -> hides(type, source))
                             .isPresent()
                     || inputs.stream().map(Input::part).anyMatch(parts::contains)) {
-                parts.add(new Part(type.number(), property.number()));
+                parts.add(new PropertyId(type.number(), property.number()));
                 marks.add(mark(type, property));
                 inputs.stream().filter(Input::isReplaced).forEach(each -> parts.add(each.part()));
             }
@@ -154,7 +154,7 @@ public final class HiddenProperties {
         Optional<EntityType> original = original(type, versions);
         original.filter(each -> each.shape().find(property.number()).isPresent())
                 .ifPresent(each ->
-                        inputs.add(new Input(new Part(each.number(), property.number()), true)));
+                        inputs.add(new Input(new PropertyId(each.number(), property.number()), true)));
         RowDefinition.Conversion conversion = type.shape().conversions().get(property.number());
         Schema before = conversion == null ? null : versions.get(conversion.from());
         if (conversion == null || before == null) {
@@ -169,7 +169,7 @@ public final class HiddenProperties {
                                 .forEach(number ->
                                         inputs.add(
                                                 new Input(
-                                                        new Part(owner.number(), number),
+                                                        new PropertyId(owner.number(), number),
                                                         number == conversion.replaces()
                                                                 || !keeps(type, number)))));
         return inputs;
@@ -223,7 +223,7 @@ public final class HiddenProperties {
     }
 
     private boolean hides(EntityType type, Property property) {
-        return parts.contains(new Part(type.number(), property.number()));
+        return parts.contains(new PropertyId(type.number(), property.number()));
     }
 
     /** The names that the rows of a type hide. */
@@ -279,7 +279,7 @@ public final class HiddenProperties {
         }
         requireVisibleKey(type);
         var visible = new HashMap<>(values);
-        visible.keySet().removeIf(number -> parts.contains(new Part(type.number(), number)));
+        visible.keySet().removeIf(number -> parts.contains(new PropertyId(type.number(), number)));
         return visible;
     }
 
@@ -382,7 +382,7 @@ public final class HiddenProperties {
         }
         List<Integer> visible =
                 rule.properties().stream()
-                        .filter(number -> !parts.contains(new Part(type.number(), number)))
+                        .filter(number -> !parts.contains(new PropertyId(type.number(), number)))
                         .toList();
         if (visible.equals(rule.properties())) {
             return Optional.of(rule);

@@ -18,12 +18,12 @@ final class CsvTotals {
     private static final Pattern TOTAL =
             Pattern.compile(
                     "(?i)((grand |sub-?)?totals?|sum|(zwischen)?summe|gesamt(summe|ergebnis)?)[ :]*");
-    private static final Pattern PART =
+    private static final Pattern TOTAL_WORD =
             Pattern.compile("(?i)(totals?|\\bsum|summe|gesamt|ergebnis)\\b");
     private static final Pattern WORD = Pattern.compile("\\p{L}{4}");
 
     /** Each term of a sum is one piece of evidence. With fewer, 1, 2, 3 would be a sum. */
-    private static final int EVIDENCE = 3;
+    private static final int EVIDENCE_MIN = 3;
 
     private static final int LABELS_MAX = 3;
     private static final int CURRENCY_LETTERS = 3;
@@ -41,7 +41,7 @@ final class CsvTotals {
     /**
      * The label and line of the last row, if it has the sums but no word like Total; else empty.
      */
-    private String lastSums = "";
+    private String unlabelledSumsRow = "";
 
     /** The running sums of a column, read with one of the two decimal marks. */
     private static final class Sum {
@@ -56,12 +56,12 @@ final class CsvTotals {
 
         /** The number of terms that add up to the value, which can be rounded; or 0. */
         long terms() {
-            long terms = is(ofAll) ? termsOfAll : is(ofGroup) ? termsOfGroup : 0;
+            long terms = valueEquals(ofAll) ? termsOfAll : valueEquals(ofGroup) ? termsOfGroup : 0;
             // Fractions rarely add up by chance.
             return terms > 1 && value != Math.rint(value) ? terms + 1 : terms;
         }
 
-        private boolean is(double sum) {
+        private boolean valueEquals(double sum) {
             return value != 0 && Math.abs(sum - value) * scale < 0.99;
         }
 
@@ -104,7 +104,7 @@ final class CsvTotals {
         }
         // If other columns have averages, only empty fields distinguish a sum from a coincidence.
         boolean hasGap = values < previousValues;
-        lastSums = "";
+        unlabelledSumsRow = "";
         boolean isTotals =
                 values > 1
                         && columns.get(label)[0].value == 0
@@ -131,15 +131,15 @@ final class CsvTotals {
             return false;
         }
         String label = record.text(field);
-        boolean isNamed = PART.matcher(label).find();
+        boolean isNamed = TOTAL_WORD.matcher(label).find();
         // Spreadsheets write the subtotal of North as North Total.
         boolean isSetOff = hasGap || (!group.isEmpty() && label.startsWith(group + " "));
-        boolean hasSums = terms > 0 && terms + (isNamed ? 1 : 0) + (isSetOff ? 1 : 0) >= EVIDENCE;
+        boolean hasSums = terms > 0 && terms + (isNamed ? 1 : 0) + (isSetOff ? 1 : 0) >= EVIDENCE_MIN;
         if (!(hasSums || TOTAL.matcher(label).matches())
                 || record.texts().stream().skip(field + 1L).anyMatch(WORD.asPredicate())) {
             return false;
         }
-        lastSums = isNamed ? "" : cited(record, field);
+        unlabelledSumsRow = isNamed ? "" : cited(record, field);
         return isNamed;
     }
 
@@ -202,10 +202,10 @@ final class CsvTotals {
                     "skipped %,d %s of totals: %s"
                             .formatted(rows, rows == 1 ? "row" : "rows", found()));
         }
-        if (!lastSums.isEmpty()) {
+        if (!unlabelledSumsRow.isEmpty()) {
             notes.add(
                     "the last row, %s, has the sums of the rows above it, and is read as data; if it is a row of totals, delete it"
-                            .formatted(lastSums));
+                            .formatted(unlabelledSumsRow));
         }
         return notes;
     }

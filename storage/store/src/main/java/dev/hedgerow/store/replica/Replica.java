@@ -212,7 +212,7 @@ public final class Replica implements AutoCloseable {
         // rows of bulk loads are invisible before the load is published
         List<Versioned> changes = withoutLoaded(entry.writes());
         // a pass over a large entry is slow, and most passes need only the store's own rows
-        List<Versioned> own = ofStore(changes);
+        List<Versioned> own = inStoreSubspaces(changes);
         List<LoadRecord> records = group == RaftGroups.SYSTEM ? records(own) : List.of();
         List<KeyRange> loaded =
                 records.stream()
@@ -306,7 +306,7 @@ public final class Replica implements AutoCloseable {
         });
     }
 
-    private static List<Versioned> ofStore(List<Versioned> writes) {
+    private static List<Versioned> inStoreSubspaces(List<Versioned> writes) {
         var own = new ArrayList<Versioned>();
         for (Versioned write : writes) {
             if (write.key().subspace() < StorageFormat.FIRST_SUBSPACE) {

@@ -50,14 +50,14 @@ final class IntervalCompaction {
         // A flushed file has keys from everywhere, so merging it would rewrite all files below it.
         // These options first cut it into an empty level, and only the interval's pieces go on.
         try {
-            set(TINY_BYTES, TINY_BYTES, true);
+            setOptions(TINY_BYTES, TINY_BYTES, true);
             merge();
         } finally {
-            set(usual.maxBytesForLevelBase(), usual.maxCompactionBytes(), false);
+            setOptions(usual.maxBytesForLevelBase(), usual.maxCompactionBytes(), false);
         }
     }
 
-    private void set(long firstLevelBytes, long compactionBytes, boolean pausesOthers)
+    private void setOptions(long firstLevelBytes, long compactionBytes, boolean pausesOthers)
             throws RocksDBException {
         rocks.setOptions(
                 MutableColumnFamilyOptions.builder()

@@ -232,7 +232,7 @@ public final class VersionedReader implements Reader, AutoCloseable {
     private Optional<Entry> stored(Key key, byte[] target) {
         Storage.Cursor at = cursor();
         at.seek(target);
-        byte[] found = here(at);
+        byte[] found = currentKey(at);
         gapFrom = target;
         gapTo = found;
         while (isVersionOf(found, target)) {
@@ -242,12 +242,12 @@ public final class VersionedReader implements Reader, AutoCloseable {
                 return entry(key, written, stored);
             }
             at.next();
-            found = here(at);
+            found = currentKey(at);
         }
         return Optional.empty();
     }
 
-    private byte[] here(Storage.Cursor at) {
+    private byte[] currentKey(Storage.Cursor at) {
         return isOnEntry(at) ? at.key() : END;
     }
 

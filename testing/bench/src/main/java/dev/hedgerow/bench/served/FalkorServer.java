@@ -77,7 +77,7 @@ final class FalkorServer extends Server {
 
     /** Short, because FalkorDB has no JIT compiler. */
     @Override
-    Duration warmUp() {
+    Duration warmUpTime() {
         return Duration.ofMillis(200);
     }
 

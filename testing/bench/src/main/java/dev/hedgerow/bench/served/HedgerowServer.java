@@ -41,7 +41,7 @@ final class HedgerowServer extends Server {
     }
 
     @Override
-    Duration warmUp() {
+    Duration warmUpTime() {
         return Duration.ofMillis(1500);
     }
 

@@ -82,7 +82,7 @@ final class Measurement {
      * Runs for the server's minimum warm-up time, and up to eight times as long while it compiles.
      */
     void warmUp() throws IOException, InterruptedException {
-        long least = server.warmUp().toNanos();
+        long least = server.warmUpTime().toNanos();
         long spent = 0;
         for (int i = 0; i < WARM_ROUNDS_MAX; i++) {
             Round round = run(Math.min(least, WARM_ROUND_NANOS_MAX), false);
@@ -136,7 +136,7 @@ final class Measurement {
                         Objects.hash(workload.name(), workload.clients(), lane.name(), turn++));
         var calls = new ArrayList<List<Call>>();
         for (int i = 0; i < workload.clients(); i++) {
-            var client = new Workload.Client(seeds.split(), i, workload.clients(), server::fresh);
+            var client = new Workload.Client(seeds.split(), i, workload.clients(), server::nextUnusedNumber);
             calls.add(workload.calls().apply(client).limit(each).toList());
         }
         return calls;

@@ -13,7 +13,7 @@ abstract class Server implements AutoCloseable {
     private static final Duration SAMPLE = Duration.ofMillis(50);
 
     /** Above all other keys, and an integer that a double holds exactly. */
-    private long fresh = 1L << 50;
+    private long nextUnused = 1L << 50;
 
     abstract long pid();
 
@@ -21,7 +21,7 @@ abstract class Server implements AutoCloseable {
     abstract List<Lane> lanes();
 
     /** The least time for which a workload warms a lane up. */
-    abstract Duration warmUp();
+    abstract Duration warmUpTime();
 
     /** Creates a graph in which nodes with these labels are found by their {@code id}. */
     abstract void create(Lane lane, String graph, List<String> labels) throws IOException;
@@ -36,8 +36,8 @@ abstract class Server implements AutoCloseable {
     }
 
     /** A number that the server has not seen. */
-    final long fresh() {
-        return fresh++;
+    final long nextUnusedNumber() {
+        return nextUnused++;
     }
 
     final CpuTime cpu() throws IOException {

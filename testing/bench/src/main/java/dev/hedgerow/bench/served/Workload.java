@@ -27,12 +27,12 @@ record Workload(
      * @param unused yields numbers that the server has not seen
      */
     record Client(RandomGenerator random, int number, int count, LongSupplier unused) {
-        long fresh() {
+        long nextUnusedNumber() {
             return unused.getAsLong();
         }
 
         /** A key below the bound that no other client gets, so that writes do not conflict. */
-        long own(int bound) {
+        long exclusiveKey(int bound) {
             return (long) random.nextInt(bound / count) * count + number;
         }
     }

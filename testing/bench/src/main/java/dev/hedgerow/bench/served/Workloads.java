@@ -64,8 +64,8 @@ record Workloads(Dataset data) {
         return data.fleet().get(client.random().nextInt(data.fleet().size()));
     }
 
-    private long own(Client client) {
-        return client.own(data.large().all().size());
+    private long exclusivePersonId(Client client) {
+        return client.exclusiveKey(data.large().all().size());
     }
 
     private static Call point(Client client, People people) {
@@ -125,7 +125,7 @@ record Workloads(Dataset data) {
     private Object[] event(Client client) {
         String kind = "kind " + client.random().nextInt(12);
         return new Object[] {
-            "id", client.fresh(), "kind", kind, "at", time(client), "text", text(client)
+            "id", client.nextUnusedNumber(), "kind", kind, "at", time(client), "text", text(client)
         };
     }
 
@@ -136,14 +136,14 @@ record Workloads(Dataset data) {
 
     private Call set(Client client) {
         String cypher = "MATCH (p:Person {id: $id}) SET p.visits = p.visits + 1, p.seen = $at";
-        return Call.of(cypher, "id", own(client), "at", client.fresh()).adding(1);
+        return Call.of(cypher, "id", exclusivePersonId(client), "at", client.nextUnusedNumber()).adding(1);
     }
 
     private Call merge(Client client) {
         String cypher =
                 "MATCH (a:Person {id: $a}), (b:Person {id: $b}) MERGE (a)-[f:FOLLOWS]->(b)"
                         + " ON CREATE SET f.n = 1 ON MATCH SET f.n = f.n + 1";
-        return Call.of(cypher, "a", own(client), "b", own(client)).adding(1);
+        return Call.of(cypher, "a", exclusivePersonId(client), "b", exclusivePersonId(client)).adding(1);
     }
 
     private Call nodes(Client client, int rows) {
@@ -156,8 +156,8 @@ record Workloads(Dataset data) {
     private Call upserts(Client client, int rows) {
         Stream<Long> keys =
                 Stream.concat(
-                        Stream.generate(() -> client.own(DOCUMENTS)).distinct().limit(rows / 2),
-                        Stream.generate(client::fresh).limit(rows / 2));
+                        Stream.generate(() -> client.exclusiveKey(DOCUMENTS)).distinct().limit(rows / 2),
+                        Stream.generate(client::nextUnusedNumber).limit(rows / 2));
         return batch(
                 "UNWIND $rows AS r MERGE (d:Document {id: r.id})"
                         + " SET d.text = r.text, d.at = r.at, d.n = coalesce(d.n, 0) + 1",
@@ -166,7 +166,7 @@ record Workloads(Dataset data) {
 
     private Call links(Client client, int rows) {
         Supplier<Map<String, Object>> link =
-                () -> Call.map("a", own(client), "b", own(client), "since", 2026L, "weight", 0.5);
+                () -> Call.map("a", exclusivePersonId(client), "b", exclusivePersonId(client), "since", 2026L, "weight", 0.5);
         return batch(People.linking("MET"), Stream.generate(link).limit(rows));
     }
 
@@ -189,9 +189,9 @@ record Workloads(Dataset data) {
     }
 
     private List<Call> like(Client client) {
-        long a = own(client);
-        long b = own(client);
-        long mark = client.fresh();
+        long a = exclusivePersonId(client);
+        long b = exclusivePersonId(client);
+        long mark = client.nextUnusedNumber();
         String write =
                 "MATCH (a:Person {id: $a}), (b:Person {id: $b})"
                         + " CREATE (a)-[:LIKES {at: $mark}]->(b)";
@@ -202,8 +202,8 @@ record Workloads(Dataset data) {
     }
 
     private List<Call> status(Client client) {
-        long id = own(client);
-        long mark = client.fresh();
+        long id = exclusivePersonId(client);
+        long mark = client.nextUnusedNumber();
         return List.of(
                 Call.of("MATCH (p:Person {id: $id}) SET p.status = $mark", "id", id, "mark", mark),
                 Call.of("MATCH (p:Person {id: $id}) RETURN p.status", "id", id)
