@@ -64,7 +64,7 @@ def read_exemptions() -> Exemptions:
 
 
 def unchanged_java_tests() -> set[Path]:
-    """Those that are as in the clean commit. Without Git or that commit, there are none."""
+    """The Java tests that are unchanged since CLEAN_COMMIT; none without Git or that commit."""
 
     def git(*words: str) -> set[str]:
         command = ["git", *words, "--name-only", "-z", CLEAN_COMMIT]
@@ -112,7 +112,7 @@ def check_python(files: list[Path], exempt: Exemptions) -> list[bool]:
 
 def check_typescript(files: list[Path], exempt: Exemptions) -> list[bool]:
     programs = CONSOLE / "node_modules/.bin"
-    # It is below the console, so that the compiler finds the console's packages of types.
+    # The project file is below the console, so that tsc finds the console's type packages.
     project = CONSOLE / "target/lint.tsconfig.json"
     settings = {
         "extends": "../tsconfig.json",

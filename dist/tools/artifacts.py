@@ -268,14 +268,14 @@ def one_wheel_info(entry_points: str = "") -> Files:
     metadata = [
         f"{SUMMARY}: the client, the server, the command and their Java",
         "License-Expression: Apache-2.0 AND MIT AND GPL-2.0-only WITH Classpath-exception-2.0",
-        # An extra can only add other packages, so the wheel always has the content of this one.
+        # An extra can only add other packages, so the wheel always contains the embeddings.
         "Provides-Extra: embeddings",
     ]
     return dist_info("hedgerow", version, metadata, entry_points)
 
 
 def write_one_wheel(output: Path, folder: Path, server: Files, runtime: Files) -> Path:
-    """A build gives pip one wheel, and pip would look for its dependencies on PyPI."""
+    """Writes all parts as one wheel, because pip would look for any other wheel on PyPI."""
     own, cache, onnx = parts_of_wheels(folder, server, runtime)
     files = in_package(own | runtime | cache | onnx)
     with zipfile.ZipFile(next(folder.glob("hedgerow_client-*.whl"))) as client:

@@ -193,7 +193,7 @@ class Load:
 
 
 def _update(row: dict[str, Any], old: Mapping[str, Any]) -> None:
-    """The row was matched by values, so it must fail if another writer has changed them."""
+    """Makes the row an update of ``old`` that fails if another writer has changed ``old``."""
     row |= {"op": "update", "ifVersion": old["version"]}
     row["data"] |= {"id": old["key"]}
 

@@ -123,7 +123,7 @@ def _scalar(value: Any) -> Any:
 
 
 def _flatten(rows: list[dict[str, Any]]) -> None:
-    """Leaves scalars, and in one more attribute the values that they stand for."""
+    """Replaces values with scalars, and keeps the originals as JSON in the attribute ``EXACT``."""
     columns: dict[str, list[Any]] = defaultdict(list)
     for row in rows:
         for name, value in row.items():

@@ -1,3 +1,3 @@
-"""Not read from metadata, because two distributions contain this package."""
+"""The version. It is not read from metadata, because two distributions contain this package."""
 
 VERSION = "0.1.0"

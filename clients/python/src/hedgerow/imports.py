@@ -23,7 +23,7 @@ from .operation import await_written
 _NOT_CSV = re.compile(r"\.(jsonl|ndjson|json|parquet|pq|graphml)(\.gz|\.zst)?$", re.IGNORECASE)
 _DATA = re.compile(r"\.(csv|tsv|jsonl|ndjson|json|parquet|pq)(\.gz|\.zst)?$", re.IGNORECASE)
 
-# The server refuses a table with one of these hidden logs, so it must get them.
+# The hidden logs of Delta Lake and Hudi are uploaded, so that the server can refuse such tables.
 _LOGS = {"_delta_log", ".hoodie"}
 
 

@@ -294,7 +294,7 @@ class ResultStream(Iterator[Row]):
             yield self._result(size)
 
     def _refuse_lost_rows(self, summary: Mapping[str, Any]) -> None:
-        """A write that the transport has repeated has no rows, which is no empty result."""
+        """Fails for a replayed write, whose missing rows would look like an empty result."""
         is_replayed = summary.get("written", {}).get("replayed")
         if is_replayed and self.columns and self._call.is_key_generated:
             problem = {

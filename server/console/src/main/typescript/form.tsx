@@ -21,7 +21,7 @@ export interface FormOptions {
     submit: string;
     className?: string;
     disabled?: boolean;
-    /** Whether something is lost. The content must say what. */
+    /** Whether submitting destroys something. The content must say what. */
     destructive?: boolean;
     /** Further buttons that send it. The name of the pressed one is in the data. */
     buttons?: ReactNode;

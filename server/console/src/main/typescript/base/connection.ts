@@ -60,7 +60,7 @@ async function probe(): Promise<void> {
     }
 }
 
-/** Records an answer. A server that starts also answers, so only its readiness ends the loss. */
+/** Records an answer. A starting server also answers, so the connection counts as lost until a probe finds it ready. */
 export function answered(): void {
     if (state.lostAt !== null && !isProbing) {
         void probe();

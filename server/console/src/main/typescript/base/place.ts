@@ -23,7 +23,7 @@ export type Place =
           base?: string | undefined;
           show?: Result;
           text?: string | undefined;
-          /** As typed. */
+          /** The query's parameters, as the user has typed them. */
           parameters?: Record<string, string>;
       }
     | { view: "schema"; graph: string; at?: string; show?: "text" }

@@ -2,7 +2,7 @@
 import type { Self } from "hedgerow-client/api";
 
 const CHANGED = "hedgerow:stored";
-/** The keys of releases that stored drafts without their user. */
+/** The storage keys under which older releases stored drafts without their user. */
 const UNOWNED = /^hedgerow:((?:tabs|edits):.*)$/s;
 
 let owner: string | undefined;

@@ -79,7 +79,7 @@ export function Changes(options: Options) {
     useEffect(() => {
         const press = (event: KeyboardEvent) => {
             if (event.key === "Enter" && (event.ctrlKey || event.metaKey) && !document.querySelector(":modal")) {
-                // after the page has the value of a cell that the same key has closed
+                // deferred, so that a cell editor that the same key closes stages its value first
                 setTimeout(() => submit.current?.click());
             }
         };

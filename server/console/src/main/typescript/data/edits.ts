@@ -138,7 +138,7 @@ export function isWrong(schema: Schema, edit: Edit): boolean {
     );
 }
 
-/** The edit without what the schema no longer has, and the names of that. */
+/** The edit without what the schema no longer has, and the names of what was dropped. */
 export function fitted(schema: Schema, edit: Edit): { edit: Edit | null; dropped: string[] } {
     const type = typeNamed(schema, edit.type);
     if (!type) {

@@ -31,7 +31,7 @@ class Run {
 
     constructor(readonly query: QueryText) {}
 
-    /** Nobody waits for the result any more. What can write goes on, since only Stop says what became of it. */
+    /** Abandons a read whose result nobody waits for. A write continues, since only Stop reports its outcome. */
     leave(): void {
         if (this.query.readOnly) {
             this.abandon.abort();

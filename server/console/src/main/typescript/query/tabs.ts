@@ -16,7 +16,7 @@ export interface Tab {
     moment?: string | undefined;
     /** Values of the parameters, as typed. */
     parameters: Record<string, string>;
-    /** Whether it is as a link has opened it, so that closing it loses nothing that was typed. */
+    /** Whether a link has opened it and the user has not edited it, so that closing it loses nothing that was typed. */
     isLink?: boolean;
 }
 

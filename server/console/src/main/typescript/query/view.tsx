@@ -273,7 +273,7 @@ export default function QueryView({ place }: { place: QueryPlace }) {
         showInAddress({ ...tab, branch, moment: undefined });
         start({ ...result!.query, cypher: rest.join("\n;\n"), at: branch });
     };
-    /** Moves the tab to another version. A query that only reads runs there; another one's result goes. */
+    /** Moves the tab to another version. A query that only reads runs again there; any other result is dropped. */
     const travel = (branch: string, moment: string | undefined) => {
         update({ branch, moment });
         showInAddress({ ...tab, branch, moment });
@@ -297,7 +297,7 @@ export default function QueryView({ place }: { place: QueryPlace }) {
     };
     const refresh = () =>
         results.length === 1 && checked?.writes === false && start({ ...result!.query, readOnly: true });
-    /** Without an answer there are no marks; to run the query reports the reason. */
+    /** Checks a tab's query. If the request fails, the editor marks nothing, and running the query shows why. */
     const checkTab = async (shown: Tab, signal: AbortSignal): Promise<QueryCheck | null> => {
         const found = await check(graph, shown.text, viewOf(shown), signal).catch(() => null);
         if (found) {

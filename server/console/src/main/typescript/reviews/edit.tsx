@@ -29,7 +29,7 @@ const assignment = (change: Change, property: string, value: Json) => ({
     parameters: { id: change.key ?? null, property, value },
 });
 
-/** Who types a value becomes an author. Only users approve, so a token need not know. */
+/** Warns a user that typing a value makes them an author. Tokens cannot approve, so they get no warning. */
 export const AuthorNote = () =>
     useCaller().data?.user !== undefined && (
         <small className="muted">Your own value makes you an author, who cannot approve this review.</small>

@@ -7,7 +7,7 @@ import { requireUnchanged, write } from "../base/write";
 import { Confirm } from "../form";
 import { useOpenReviews } from "../reviews/data";
 
-/** The forks and reviews that a question names. */
+/** The most forks, and the most reviews, that the confirmation names. */
 const NAMED = 10;
 /** The server counts no further. */
 export const COUNTED = 100;

@@ -72,7 +72,7 @@ interface Options {
     current: Schema;
 }
 
-/** The text replaces the whole schema, so it undoes what others have changed since it was read. */
+/** Warns that the edited text replaces the whole schema, and so undoes what others have changed since it was read. */
 const Overtaken = ({ current }: { current: Schema }) => (
     <div role="alert" className="overtaken">
         <p className="changed">

@@ -261,7 +261,7 @@ public final class GraphClient {
         return rows(query, ValueForm.PLAIN);
     }
 
-    /** The same with values in another form. */
+    /** Like {@link #rows(Query)}, with the values in the given form. */
     public QueryRows rows(Query query, ValueForm form) {
         return QueryRows.open(
                 transport, QueryEndpoints.QUERY, new QueryInGraph(graph, form, query));

@@ -42,7 +42,8 @@ public final class QueryRows implements AutoCloseable {
     }
 
     /**
-     * A write that the transport has repeated has no rows, which must not pass for an empty result.
+     * Runs a query without streaming. Fails if a retried write gets a replayed response, whose
+     * missing rows would look like an empty result.
      */
     static <Q> QueryResult whole(Transport transport, Endpoint<Q, QueryResult> endpoint, Q query) {
         QueryResult result = transport.call(endpoint, query);

@@ -159,7 +159,7 @@ final class AwsProvider implements Provider {
         }
     }
 
-    /** Our ids by those of EC2. */
+    /** Hedgerow's ids of the fleet's instances, by their EC2 instance id. */
     private Map<String, String> taggedInstances() {
         Set<String> own = instanceTags(FLEET, filter("value", fleet)).keySet();
         Map<String, String> ids = instanceTags(ID);
@@ -181,8 +181,9 @@ final class AwsProvider implements Provider {
     }
 
     /**
-     * An instance that cannot be described counts as running and without a lease, so it keeps its
-     * volume and is no spare. If none can, that is the failure.
+     * Describes the instances one by one. One that cannot be described counts as running and
+     * without a lease, so it keeps its volume and is no spare. If all fail, it throws {@code
+     * failure}.
      */
     private List<Machine> describeEach(Map<String, String> tagged, HedgerowException failure) {
         var found = new ArrayList<Machine>();

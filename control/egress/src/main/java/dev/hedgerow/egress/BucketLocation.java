@@ -160,8 +160,9 @@ record BucketLocation(String bucket, String prefix, S3Service s3) implements Loc
     }
 
     /**
-     * A failed condition does not prove a rival: the SDK repeats a write whose response it has not
-     * received, and S3 answers 409 to a write that overlaps another. So the content decides.
+     * A failed condition does not prove that another writer has won: the SDK repeats a write whose
+     * response it has not received, and S3 answers 409 to a write that overlaps another. So the
+     * content decides.
      */
     @Override
     public boolean compareAndSet(String name, Optional<byte[]> expected, byte[] content) {

@@ -30,7 +30,7 @@ record ReadOnlyLocation(Location shared) implements Location {
         throw refusal();
     }
 
-    /** It has deleted nothing, and the rest is left to the other store. */
+    /** Purges nothing: only the store that owns the files deletes their versions. */
     @Override
     public boolean purge(Predicate<String> names) {
         return false;

@@ -122,7 +122,10 @@ final class VersionPurge {
         return ObjectIdentifier.builder().key(key).versionId(version).build();
     }
 
-    /** It stays a page behind the listing, which continues from the last version of a page. */
+    /**
+     * Deletes the selected versions one page behind the listing, because the listing continues from
+     * the last version of a page.
+     */
     private void deleteAll(Function<ListObjectVersionsResponse, Stream<ObjectIdentifier>> select) {
         List<ObjectIdentifier> due = List.of();
         for (ListObjectVersionsResponse page :

@@ -62,7 +62,7 @@ public final class VolumeHost {
         renew();
     }
 
-    /** An outage of the provider delays the start. */
+    /** Retries while the provider is unavailable, for at most {@link #START_MAX}. */
     private InstanceId registerPatiently(Optional<String> zone, Optional<InstanceId> used) {
         Clock clock = environment.clock();
         for (Deadline end = clock.deadline(START_MAX); ; clock.sleep(Poll.interval(provider))) {

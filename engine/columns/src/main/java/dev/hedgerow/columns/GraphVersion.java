@@ -159,7 +159,7 @@ public final class GraphVersion {
         return mask == null ? failure : mask.masked(failure);
     }
 
-    /** What this version lacks. */
+    /** The properties that are masked in this version. */
     public HiddenProperties hidden() {
         return mask == null ? HiddenProperties.NONE : mask.properties();
     }

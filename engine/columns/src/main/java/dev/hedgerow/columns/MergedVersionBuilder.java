@@ -73,7 +73,8 @@ final class MergedVersionBuilder {
             try (var changes = new SpooledChanges(graph)) {
                 MergePreview preview =
                         graph.previewMerge(each, changes.page(QUERIES), base.commit());
-                // Otherwise the source has got another commit.
+                // If they differ, the source branch has moved; the second pass is pinned to the
+                // commit.
                 if (preview.from().equals(from)) {
                     return applied(each, preview, changes);
                 }

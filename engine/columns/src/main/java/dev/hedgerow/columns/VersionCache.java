@@ -176,7 +176,7 @@ final class VersionCache {
         return use(entry, asHead);
     }
 
-    /** The same for exactly one commit. */
+    /** The cached version of exactly this commit, or null. */
     @Nullable GraphVersion find(GraphId graph, CommitTimestamp commit, boolean asHead) {
         GraphEntries ofGraph = byGraph.get(graph);
         return ofGraph == null ? null : use(ofGraph.cached.get(commit), asHead);

@@ -50,7 +50,7 @@ public final class VersionVectors {
         return isCurrent(version, view::vectorGeneration);
     }
 
-    /** Whether a version lacks no vector, whatever the store has. */
+    /** Whether a version has all its computed vectors, so that the store need not be read. */
     boolean isComplete(GraphVersion version) {
         return isCurrent(version, () -> Long.MAX_VALUE);
     }

@@ -18,7 +18,7 @@ public interface Dbms {
     /** For a query that is not its caller's own text, such as a stored query or a check. */
     Dbms NONE = new Dbms() {};
 
-    /** The same on behalf of a caller who may not read hidden properties. */
+    /** Like {@link #NONE}, for a caller who may not read hidden properties. */
     Dbms MASKED =
             new Dbms() {
                 @Override

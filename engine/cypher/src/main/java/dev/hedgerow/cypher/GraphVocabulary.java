@@ -67,7 +67,9 @@ public interface GraphVocabulary {
         return UnaryOperator.identity();
     }
 
-    /** The same for a property of a node or relationship type, which may not exist. */
+    /**
+     * Applies the {@link #conversion} of a property of a node or relationship type, if it exists.
+     */
     default Object converted(String type, String property, Object value) {
         return value;
     }

@@ -9,7 +9,9 @@ public record Notification(Kind kind, String message, int line, int column) {
         PROPERTY,
         /** A comparison, property or pattern that the schema of a typed graph makes impossible. */
         IMPOSSIBLE,
-        /** The same for a parameter of the right type, so that other values are possible. */
+        /**
+         * Like {@link #IMPOSSIBLE}, but only for this value of a parameter, whose type is right.
+         */
         IMPOSSIBLE_VALUE,
         /** A {@code USING} that the planner does not follow. */
         HINT

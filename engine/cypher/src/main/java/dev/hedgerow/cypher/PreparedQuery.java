@@ -39,7 +39,7 @@ public final class PreparedQuery {
     private final Environment environment;
     private final Origin origin;
 
-    /** Each statement asks for it several times. */
+    /** Computed once, because each execution reads it several times. */
     private final Outline outline;
 
     private record Outline(List<String> columns, boolean changesRows) {

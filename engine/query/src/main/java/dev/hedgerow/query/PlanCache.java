@@ -55,7 +55,8 @@ final class PlanCache {
 
     /**
      * @param graph empty for a shared plan
-     * @param hidden keeps a plan from the samples of hidden values from those who may not read them
+     * @param hidden keeps callers who may not read hidden properties from getting a plan that is
+     *     based on samples of their values
      */
     private record Key(
             Text text,

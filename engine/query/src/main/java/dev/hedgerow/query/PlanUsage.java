@@ -6,7 +6,10 @@ import java.time.Duration;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** What the executions of one cached plan leave for the next ones. Thread-safe. */
+/**
+ * What is remembered between the executions of one cached plan, such as whether the last one was
+ * short. Thread-safe.
+ */
 final class PlanUsage {
     /** Well above the budget of an {@link InlineThread}, so that a short pause changes nothing. */
     private static final long SHORT_NANOS = Duration.ofMillis(2).toNanos();
@@ -38,7 +41,7 @@ final class PlanUsage {
         }
     }
 
-    /** The text without values, which is made once. */
+    /** The query's text without its values, computed on first use. */
     String shown(Supplier<String> make) {
         String known = shown;
         if (known == null) {

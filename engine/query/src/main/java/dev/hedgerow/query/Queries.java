@@ -464,7 +464,7 @@ public final class Queries {
         executor.requirePossible(graph, versions.to(), check);
     }
 
-    /** The same for a view. */
+    /** Rejects a check with a part that the schema of a view makes impossible. */
     public void requirePossible(Graph graph, ViewAddress at, QueryRequest check) {
         executor.requirePossible(graph, at, check);
     }

@@ -71,7 +71,7 @@ record QueryHistory(
         return call.graph();
     }
 
-    /** For the versions that exist now. */
+    /** Masks the properties that are hidden now, if the caller may not read them. */
     private MaskedRows visibleRows() {
         return new MaskedRows(
                 call.request().isMasked() ? marks.of(graph().id()) : HiddenProperties.NONE);

@@ -26,7 +26,10 @@ import org.jspecify.annotations.Nullable;
  * <p>The typed form has {@link TaggedJson}, and {@code $map} and {@code $rows}.
  */
 public final class QueryParameters {
-    /** Ends the name under which a parameter is once more, with decimals for its long fractions. */
+    /**
+     * The name suffix of a parameter's second copy, which has decimals for the fractions that a
+     * float would round.
+     */
     private static final String DIGITS = "\0digits";
 
     private final boolean typed;
@@ -59,8 +62,8 @@ public final class QueryParameters {
     }
 
     /**
-     * In a graph that has decimals, a fraction keeps the digits that a float lacks, as a literal
-     * does.
+     * The parameters as a graph sees them. If it has decimals, a fraction keeps the digits that a
+     * float would lose, as a literal does.
      */
     static Map<String, @Nullable Object> in(
             GraphData graph, Map<String, @Nullable Object> parameters) {

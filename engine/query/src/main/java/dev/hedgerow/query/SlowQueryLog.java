@@ -50,7 +50,9 @@ public final class SlowQueryLog {
     @GuardedBy("lock")
     private final Map<Key, Totals> texts = new LinkedHashMap<>();
 
-    /** One for each text. Totals only grow, so a rank is corrected when it comes first. */
+    /**
+     * One rank for each text. Totals only grow, so a stale rank is corrected at the queue's head.
+     */
     @GuardedBy("lock")
     private final Queue<Rank> fastest =
             new PriorityQueue<>(Comparator.comparingDouble(Rank::total));

@@ -132,7 +132,10 @@ final class Update {
                 .orElse(result);
     }
 
-    /** By its last execution. A procedure can wait for anything. */
+    /**
+     * Whether the plan's last execution was a small write. A statement with procedures is never
+     * small, because they can block.
+     */
     private boolean isSmall() {
         return call.log()
                 .plan()

@@ -80,7 +80,8 @@ final class HiddenResource {
         var marks = new PropertyMarks(core.engine(), core.authorizer(), graph);
         List<String> hide = parse(marks, request.body().hide());
         List<String> unhide = parse(marks, request.body().unhide());
-        // First, so that a failure of the control cell or of a large graph changes nothing.
+        // The report is computed first, so that nothing changes if the control cell or the scan of
+        // a large graph fails.
         Optional<HiddenProperties.AffectedReaders> losing =
                 Optional.of(graph)
                         .filter(_ ->

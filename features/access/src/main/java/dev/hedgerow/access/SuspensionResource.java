@@ -52,7 +52,7 @@ record SuspensionResource(Core core) {
         List<Suspended> resumed = isLeftOut.getOrDefault(false, List.of());
         if (!request.dryRun().orElse(false)) {
             Suspensions.resume(core.store(), resumed);
-            // A server that does not confirm only goes on rejecting them for a moment.
+            // A server that does not confirm only rejects the resumed credentials a moment longer.
             var _ = core.accessTokens().confirmRevocations();
         }
         return new Token.Resumed(views(resumed), views(isLeftOut.getOrDefault(true, List.of())));
@@ -72,7 +72,7 @@ record SuspensionResource(Core core) {
         }
     }
 
-    /** A misspelled exception would resume what it should leave out. */
+    /** Rejects unknown names in {@code except}: a typo would resume what should stay suspended. */
     private static void requireKnown(Set<String> except, List<Suspended> all) {
         var unknown = new TreeSet<>(except);
         for (Suspended each : all) {

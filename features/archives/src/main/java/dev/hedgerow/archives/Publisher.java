@@ -236,7 +236,9 @@ final class Publisher {
         return isOwn(found) ? purged(rewrite(found)) : leftAlone();
     }
 
-    /** This also reaches the files that earlier sweeps have deleted. */
+    /**
+     * Purges old versions of the publication's files, also of those that earlier sweeps deleted.
+     */
     private Cleaned purged(Cleaned cleaned) {
         var _ = location.purge(Publisher::isPublished);
         return cleaned;

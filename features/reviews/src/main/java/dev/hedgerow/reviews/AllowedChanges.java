@@ -32,7 +32,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Holds the rows of a merge against a rule, which lists what it allows (docs/internals/access.md).
+ * Checks the rows of a merge against a rule, which lists what it allows (docs/internals/access.md).
  *
  * <table>
  * <caption>What a change needs</caption>

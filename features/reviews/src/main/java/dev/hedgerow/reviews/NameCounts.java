@@ -38,7 +38,7 @@ final class NameCounts {
         this.corrections = corrections;
     }
 
-    /** The same for names that look alike. */
+    /** A hash that is equal for names that look alike. */
     static long hash(String name) {
         return TableHash.ofValue(Captions.skeleton(name));
     }

@@ -61,7 +61,7 @@ final class StaleChangeSearch implements MergePreview.Visitor, AutoCloseable {
     private static final int FIELDS_MAX = 12;
     private static final int MARK_BYTES = 200;
 
-    /** After so many changes, those of the target are read, if they are no more. */
+    /** After this many changes, the target's changed rows are read at once, up to this number. */
     private static final int BULK_ROWS = 1_000;
 
     private record Round(GraphView basis, GraphView last) {}
@@ -171,7 +171,7 @@ final class StaleChangeSearch implements MergePreview.Visitor, AutoCloseable {
         return changed;
     }
 
-    /** Empty if a reader sees none. */
+    /** How a row differs between two views; empty if its labels and properties are equal. */
     private static Optional<ChangedRow> difference(
             EntityKey key, GraphView before, GraphView after) {
         return ReviewIndex.between(key, before, after)
@@ -202,7 +202,8 @@ final class StaleChangeSearch implements MergePreview.Visitor, AutoCloseable {
     }
 
     private void add(Key position, ChangedRow row, List<ChangedRow> onTarget) {
-        // without the values, or a counter on a popular node would void every reading and approval
+        // the digest omits the values, or a counter on a popular node would invalidate every
+        // approval
         var basis = new ArrayList<Object>();
         for (ChangedRow each : onTarget) {
             // the digests of the preview and the conflicts cover a property that both sides have

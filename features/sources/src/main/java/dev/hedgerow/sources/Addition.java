@@ -63,7 +63,7 @@ record Addition(
                 new SourceStore.Definition(
                         plan.tables(),
                         declared.orElse(Schemas.TYPED),
-                        // to tell whether the tables are still the same
+                        // the earlier layouts tell whether the tables are still the same
                         SourceStore.latest(tx, id)
                                 .filter(each ->
                                         each.settings().address().equals(upstream.address()))
@@ -75,7 +75,7 @@ record Addition(
                 context.now());
     }
 
-    /** What the graph would receive beyond the choices so far. */
+    /** What the graph would receive beyond the selection of its current or last source. */
     List<Violation> widening(Reader reader) {
         return SourceStore.latest(reader, graph.id().value())
                 .map(each -> proposal.selection().beyond(each.selection()))
@@ -95,7 +95,8 @@ record Addition(
     }
 
     /**
-     * Where other graphs have a filter, one without it is likely a mistake, such as in its name.
+     * Where other graphs have a filter, a source without one is likely a mistake, such as a
+     * misspelt graph name.
      */
     private List<Violation> forgottenFilter(Reader reader) {
         if (upstream.tenant().isPresent()

@@ -34,7 +34,7 @@ final class AwaitedPositions implements Staleness.Positions {
             Pattern.compile("([0-7]?\\p{XDigit}{1,7})/(\\p{XDigit}{1,8})");
     private static final Duration TIMEOUT_MAX = Duration.ofMinutes(5);
 
-    /** A reader's own write mostly arrives in this time, and then no wish is needed. */
+    /** A reader's own write mostly arrives in this time, and then no checkpoint is requested. */
     private static final Duration GRACE = Duration.ofMillis(10);
 
     private static final Duration POLL = Duration.ofMillis(100);

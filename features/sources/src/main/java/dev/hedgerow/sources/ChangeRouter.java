@@ -22,7 +22,10 @@ import org.jspecify.annotations.Nullable;
 final class ChangeRouter {
     private final Map<String, Route> routes = new HashMap<>();
 
-    /** In this transaction, the graphs of each parent row, and of each that has lost its key. */
+    /**
+     * The graphs of each parent row in this transaction. {@link #departed} has those of the rows
+     * that have lost their key.
+     */
     private Map<RowId, List<Subscriber>> owners = new HashMap<>();
 
     private Map<RowId, List<Subscriber>> departed = new HashMap<>();

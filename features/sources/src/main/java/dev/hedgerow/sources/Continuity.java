@@ -50,7 +50,10 @@ final class Continuity {
         lastTime = entry.time();
     }
 
-    /** Decides for the graphs up to a position, before which all transactions have passed. */
+    /**
+     * Proves or disproves the graphs whose checkpoints are up to a position. All transactions
+     * before that position must have been recorded.
+     */
     void reach(long position) {
         while (!unproven.isEmpty() && unproven.element().position() <= position) {
             Subscriber next = unproven.remove();
@@ -66,7 +69,7 @@ final class Continuity {
             return lastCommit == witness.commit() && lastTime == witness.time();
         }
         if (from <= witness.commit()) {
-            // a snapshot has no transaction to show
+            // the witness of a snapshot has no transaction that the log could show
             return witness.time() == 0 && witness.server().equals(server);
         }
         return witness.server().equals(server)

@@ -68,7 +68,7 @@ final class FeedStatus {
     /**
      * @param position how far the log is applied; empty if no graph waits for it
      * @param releasable how far the follower wants to release the log
-     * @return whether that is stored, so that it may
+     * @return whether {@code releasable} is stored, so that the follower may release the log
      */
     boolean report(
             Optional<ChangeLog.Extent> extent,
@@ -83,7 +83,10 @@ final class FeedStatus {
                 releasable);
     }
 
-    /** Once it is behind, it stays so until a probe is reached in time. */
+    /**
+     * A feed that is behind stays so until it reaches a sampled head of the log within {@link
+     * #LAG_MAX}.
+     */
     private Optional<Instant> behindSince(long head, Optional<Long> position) {
         Optional<Instant> since =
                 probe.isEmpty()

@@ -43,9 +43,7 @@ final class Follower implements Runnable {
     private static final Duration MAINTENANCE = Duration.ofSeconds(1);
     private static final Duration CATALOG_CHECK = Duration.ofSeconds(5);
 
-    /**
-     * While the database writes, its catalog is read in at most one part in this many of the time.
-     */
+    /** While the database writes, reading its catalog takes at most 1/CATALOG_SHARE of the time. */
     private static final int CATALOG_SHARE = 50;
 
     private static final Duration IDLE_CHECKPOINT = Duration.ofMinutes(5);
@@ -194,7 +192,10 @@ final class Follower implements Runnable {
         }
     }
 
-    /** False if a graph has another history, which can be that of a newer server at the address. */
+    /**
+     * Reads and commits one batch. False if a graph has another history than the log, which can be
+     * that of a newer server at the address.
+     */
     private boolean batch(ChangeLog log, Continuity continuity) {
         long bytes = 0;
         Optional<ChangeLog.Entry> next = poll(log, WISH_CHECK);
@@ -350,7 +351,7 @@ final class Follower implements Runnable {
         if (!context.read(now -> survey(now, retention, joining, waiting))) {
             return false;
         }
-        // the database can be late with a release
+        // the database can still report log that is released already
         Optional<ChangeLog.Extent> extent =
                 log.extent()
                         .map(each ->
@@ -386,7 +387,8 @@ final class Follower implements Runnable {
     }
 
     /**
-     * Reads the members, and removes the subscribers that have changed. False if there is none.
+     * Reads the graphs of the feed, and removes the subscribers that have changed. False if the
+     * feed has no graph.
      *
      * @param waiting gets the sources that wait for a change of the catalog
      */
@@ -498,7 +500,8 @@ final class Follower implements Runnable {
     }
 
     /**
-     * A published table rejects some DDL, so none stays without a source.
+     * Removes the tables that no source uses from the publication, because a published table
+     * rejects some DDL.
      *
      * @param unused by the subscribers, and published before the store is read here
      */

@@ -41,8 +41,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Blue-green: takes rows of a source on a branch, runs the checks there, and merges them into main
- * together with the source's own records.
+ * The new side of a blue-green deployment: loads rows of a source on a branch, runs the checks
+ * there, and merges them into main together with the source's own records.
  */
 final class GreenBranch {
     /** For the commits of the branch. */
@@ -51,7 +51,7 @@ final class GreenBranch {
     private static final Duration CHECK_TIMEOUT = Duration.ofMinutes(10);
     private static final int MERGES_MAX = 3;
 
-    /** Of a conflict with a commit that main gets meanwhile. */
+    /** Which side wins a conflict with a commit that main gets meanwhile. */
     enum Winner {
         BRANCH,
         MAIN
@@ -65,7 +65,7 @@ final class GreenBranch {
     private final String id;
     private final String branch;
 
-    /** A later commit of the branch is not the source's. */
+    /** The source's last commit on the branch. Any later one is from another writer. */
     private CommitTimestamp head = CommitTimestamp.ZERO;
 
     private int loads;
@@ -195,7 +195,7 @@ final class GreenBranch {
     }
 
     /**
-     * @param record joins the transaction of the merge. Without a difference there is none
+     * @param record joins the transaction of the merge. Without a difference, nothing is merged
      */
     void publish(String message, Consumer<Transaction> record) {
         for (int attempt = 1; ; attempt++) {
@@ -236,7 +236,7 @@ final class GreenBranch {
         }
     }
 
-    /** After {@link #publish}, that of main. */
+    /** The source's last commit: on the branch, or on main after {@link #publish}. */
     CommitTimestamp head() {
         return head;
     }

@@ -9,8 +9,8 @@ import dev.hedgerow.store.Reader;
 import java.util.Optional;
 
 /**
- * Warns the readers of a graph whose source went with a deletion, or with a restore that it cannot
- * feed.
+ * Warns the readers of a graph that has lost its source: by a deletion, or by the restore of a
+ * version that the source cannot feed.
  */
 final class LostSource implements Staleness.Upstream {
     static final String ADVICE =

@@ -124,7 +124,7 @@ final class QueryRefresh {
         return queries.stream().filter(each -> names.contains(each.table())).toList();
     }
 
-    /** What has lost a conflict is loaded again. */
+    /** Records the refresh. If main has won a conflict, the queries stay stale, and run again. */
     private void record(Transaction tx, Optional<CommitTimestamp> changed) {
         fence(tx);
         StaleQueries.refresh(

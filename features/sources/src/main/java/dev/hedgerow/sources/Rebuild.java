@@ -219,7 +219,8 @@ final class Rebuild {
     }
 
     /**
-     * The fingerprints are older than the second check, so the follower sees any later correction.
+     * Fails if the tables cannot be followed. Their fingerprints are read before the second check,
+     * so the follower notices any later correction.
      */
     private void requireFollowable(Connector.Followable connector, String slot, SourcePlan plan) {
         if (connector.obstacles(plan.tables(), settings.tenant()).isEmpty()) {

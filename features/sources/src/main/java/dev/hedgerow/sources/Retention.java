@@ -45,7 +45,7 @@ final class Retention {
                 .ifPresent(pin -> oldestPin = Math.min(oldestPin, pin.position()));
     }
 
-    /** Where a graph needs the log from until it has proven that the log continues its history. */
+    /** The position from which a graph needs the log until its {@link Continuity} is proven. */
     static long unproven(Checkpoint checkpoint) {
         return checkpoint.witness().map(Witness::commit).orElse(checkpoint.position());
     }

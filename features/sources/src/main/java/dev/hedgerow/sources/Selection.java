@@ -40,7 +40,10 @@ record Selection(
         return tenant.map(new MappedTables(tables)::unfiltered).orElse(List.of());
     }
 
-    /** Those that nobody has marked as shared. A source of an earlier release can have some. */
+    /**
+     * The {@link #unfiltered} tables that are not marked as shared. A source of an earlier release
+     * can have some.
+     */
     List<String> unmarked() {
         List<String> unfiltered = unfiltered();
         return tables.stream()

@@ -50,7 +50,7 @@ record SourceLag(Store store) implements Staleness.Upstream {
                 });
     }
 
-    /** Of a source that is not fresh. */
+    /** The state of a source that is known not to be fresh. */
     static State state(Reader now, String id) {
         if (SourceStore.PAUSE.find(now, id).isPresent()) {
             return State.PAUSED;
@@ -67,7 +67,9 @@ record SourceLag(Store store) implements Staleness.Upstream {
                 period.reason());
     }
 
-    /** The tables and queries of main have every transaction before it; 0 if that is unknown. */
+    /**
+     * The log position before which main's tables and queries have every transaction; 0 if unknown.
+     */
     static long position(Reader reader, String graph) {
         return Math.min(
                 SourceStore.CHECKPOINT
@@ -77,7 +79,7 @@ record SourceLag(Store store) implements Staleness.Upstream {
                 StaleQueries.of(reader, graph).position().orElse(Long.MAX_VALUE));
     }
 
-    /** The same as of a commit. */
+    /** The {@link #position} as of a commit. */
     long positionAt(String graph, CommitTimestamp commit) {
         try (var then = store.snapshot(KeyRange.all(SourceStore.CHECKPOINT.space()), commit)) {
             return position(then, graph);

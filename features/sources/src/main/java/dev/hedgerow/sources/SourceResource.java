@@ -321,7 +321,10 @@ final class SourceResource {
         return show(principal, id);
     }
 
-    /** From the request alone, because its first execution changes what a replacement keeps. */
+    /**
+     * Identifies a request for its idempotency key. It uses the request alone, because the first
+     * execution changes what a replacement keeps.
+     */
     private static String act(String id, Source.AddSource body, Policy policy) {
         Source.Upstream from = body.upstream();
         String request =

@@ -82,7 +82,7 @@ final class SourceRollout implements DeployedSource {
         this.mayWait = mayWait;
         file = SourceFile.parse(text, given);
         digest = file.digest();
-        // A command sends its variable without knowing the address.
+        // The command line sends the password from its environment even if the address needs none.
         password = given.password().filter(_ -> Passwords.isNeeded(file.address().orElseThrow()));
         policy =
                 SourceResource.policy(
@@ -297,7 +297,7 @@ final class SourceRollout implements DeployedSource {
                 steps(change), questions, new ManagedSchema(declared.declared(), change.result()));
     }
 
-    /** As in the fork of a template. */
+    /** Whether main declares the type but has no rows of it, as in the fork of a template. */
     private static boolean isEmptyType(Graph graph, String name) {
         try (GraphView view = graph.view(ViewAddress.MAIN)) {
             return view.schema()
@@ -328,7 +328,8 @@ final class SourceRollout implements DeployedSource {
         // it fails for a graph that was deleted or has moved
         String name = context.core().graphs().entry(tx, graph.id()).name();
         SourceSchema declared = declared(proposal);
-        // Without that, the snapshot would also accept a change of the database that nobody saw.
+        // Only if the plan takes over or drops something. Otherwise the snapshot could accept a
+        // change of the database that nobody saw.
         boolean mayMigrate =
                 !declared.takenOver(previous(wanted), graph.schema(Branch.MAIN)).isEmpty()
                         || !declared.dropped(previous(wanted)).isEmpty();

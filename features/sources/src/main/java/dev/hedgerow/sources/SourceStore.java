@@ -77,7 +77,7 @@ public final class SourceStore {
     public static final JsonRecords<Heartbeat> HEARTBEAT =
             new JsonRecords<>(SPACE, "heartbeat", Heartbeat.class);
 
-    /** A move carries them in this order. */
+    /** The records of one source, in the order in which a move to another cell copies them. */
     static final List<JsonRecords<?>> OF_SOURCE =
             List.of(
                     SETTINGS,
@@ -183,8 +183,8 @@ public final class SourceStore {
         }
 
         /**
-         * The first releases did not store them. A column that is left out or renamed shows that a
-         * user has listed columns.
+         * {@link #growing}, or a guess if the record lacks it: a column that is left out or renamed
+         * shows that a user has listed the columns.
          */
         Set<String> growingTables() {
             boolean isListed =
@@ -240,7 +240,7 @@ public final class SourceStore {
             return new Witness(server, position - 1, 0, floor);
         }
 
-        /** It still names the database, but no server. */
+        /** A witness that matches no server, but still names the database. */
         Witness disproved() {
             return new Witness(
                     new ChangeLog.Identity(server.database(), 0, 0), commit, time, floor);
@@ -317,7 +317,10 @@ public final class SourceStore {
         }
     }
 
-    /** The earliest position that a reader waits for. The others ask again after it. */
+    /**
+     * A request for a checkpoint at the earliest position that a reader waits for. Readers of later
+     * positions ask again afterwards.
+     */
     record Wish(long position) {}
 
     /** The branch of the latest rebuild. Only the worker that created it can publish. */
@@ -474,7 +477,7 @@ public final class SourceStore {
                 });
     }
 
-    /** The log does not provably continue the graph's history. */
+    /** Asks for a new snapshot, because the log does not provably continue the graph's history. */
     static void diverge(Transaction tx, String graph, Instant now) {
         Checkpoint before = require(CHECKPOINT, tx, graph);
         CHECKPOINT.put(

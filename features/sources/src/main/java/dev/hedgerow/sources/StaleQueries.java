@@ -79,7 +79,7 @@ record StaleQueries(Map<String, Mark> marks, CommitTimestamp changed) {
         SourceStore.QUERIES.put(tx, graph, new StaleQueries(marks, before.changed));
     }
 
-    /** With the marks that lack a change before a position as awaited. */
+    /** A copy in which each query that lacks a change before the position is awaited. */
     StaleQueries awaiting(long position) {
         var next = new TreeMap<>(marks);
         next.replaceAll((_, each) ->

@@ -155,7 +155,7 @@ final class Subscriber {
         return invalid.isPresent() || hasDiverged;
     }
 
-    /** Whether its checkpoint has news at a position, even without a change of a row. */
+    /** Whether it must store a checkpoint at a position, even if no row has changed. */
     boolean hasNews(long position, ChangeLog.Identity server) {
         return isProven
                 && (position >= until
@@ -200,7 +200,7 @@ final class Subscriber {
         }
     }
 
-    /** The log does not say how a transaction has changed a table. */
+    /** Handles a transaction for which the log does not say how it has changed a table. */
     void lacksChanges(long commit, String table, String reason) {
         if (tables.containsKey(table)) {
             invalidate(commit, table + " " + reason);

@@ -21,7 +21,7 @@ import java.util.TreeMap;
 
 /** The stream of a table as a change log. The records of one commit are one transaction. */
 final class TableStream implements ChangeLog {
-    /** The table is in the store of its graphs, so a restore takes both back. */
+    /** The table is in the store of its graphs, so a restore resets both to the same state. */
     static final Identity IDENTITY = new Identity("", 1, 1);
 
     private static final long READ_BYTES = 1 << 20;

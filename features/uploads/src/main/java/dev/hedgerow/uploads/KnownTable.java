@@ -51,7 +51,7 @@ final class KnownTable {
     /** The columns that any of the files has. */
     final Set<String> present = new HashSet<>();
 
-    /** The names in its parts, which share them: a part can lack a column of only nulls. */
+    /** The column names of all its part files together: a part can lack a column of only nulls. */
     final Set<String> namesOfParts = new LinkedHashSet<>();
 
     final Set<String> dropped = new HashSet<>();

@@ -43,12 +43,12 @@ import java.util.stream.Stream;
 final class StructureCheck {
     private static final int RENAMES_MAX = 8;
 
-    /** Headers, and values if there is a new file or column to compare. */
+    /** What the check reads: headers, and values if there is a new file or column to compare. */
     interface Evidence {
         /** The file with the stored options that apply to its format. */
         InputFile read(InputFile file, TableOptions stored);
 
-        /** The names in a file, as far as they suffice. */
+        /** The column names of a file. Reading can stop once the names so far {@code suffice}. */
         Set<String> header(InputFile file, Predicate<Set<String>> suffice);
 
         /** By subject and candidate, the share of values that equal the baseline. */
@@ -425,9 +425,8 @@ final class StructureCheck {
                             .filter(kind -> kind == Kind.KEPT || !table.isReferenced(column))
                             .map(kind -> kind == Kind.DROPPED && isGone ? Kind.GONE : kind);
             given.ifPresent(_ -> table.answered.add(column));
-            // An answer from before its return must neither clear the values in a partial update,
-            // nor
-            // hide a rename.
+            // An answer stored before the column reappeared must neither clear the values in a
+            // partial update, nor hide a rename.
             Optional<Kind> answer = table.absence(column, given, syncs && added.isEmpty());
             answer.filter(kind -> kind != Kind.KEPT).ifPresent(_ -> dropped.add(column));
             return answer.isPresent();

@@ -35,7 +35,9 @@ final class ActiveCall {
         return request;
     }
 
-    /** The first owner of a call is its account; later ones are its tenant. */
+    /**
+     * Keeps only the first owner, the caller's account. The call is charged to its tenant later.
+     */
     void belongTo(String account) {
         if (owner == null) {
             owner = account;

@@ -333,7 +333,7 @@ final class JettyHandler extends Handler.Abstract.NonBlocking {
     private static final class Streak {
         private static final int MAX = 32;
 
-        /** Its hash, so that an idle thread keeps no connection. */
+        /** The connection's hash, so that an idle thread does not keep the connection in memory. */
         private int connection;
 
         private int requests;

@@ -144,7 +144,7 @@ public final class LocalRequests {
 
         @Override
         public void reserve(int bytes) {
-            // likewise
+            // the request that causes this one has reserved the memory
         }
 
         @Override

@@ -83,7 +83,7 @@ final class ReplyWriter {
             return reply;
         }
         byte[] text = json.bytes(value, reservation);
-        // Writing it takes this again.
+        // The text's memory is reserved again when the reply is written.
         reservation.give(JsonBodies.memory(text.length));
         return new Reply.Bytes(status, text, type, headers);
     }
@@ -134,7 +134,8 @@ final class ReplyWriter {
                         : failure;
         var document = Problems.document(e);
         if (e.failure() == Failure.OVERLOADED && !response.isCommitted()) {
-            // Clients retry after the status, and not after a last line.
+            // Send an error status, on which clients retry, instead of an error in the stream's
+            // last line.
             stage = Stage.NOT_BEGUN;
         }
         switch (stage) {

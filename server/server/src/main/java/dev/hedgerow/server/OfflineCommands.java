@@ -42,7 +42,7 @@ final class OfflineCommands {
                             word.startsWith("--data=")
                                     ? List.of(word.split("=", 2))
                                     : List.of(word)));
-            // With both flags, one is left over.
+            // With both flags, one stays in the list, and fails the check below.
             Credentials credentials =
                     rest.remove(REVOKE)
                             ? Credentials.REVOKE

@@ -217,7 +217,7 @@ public final class Server implements AutoCloseable {
         serve(runtime().routes());
     }
 
-    /** The same with other declarations of the routes. */
+    /** Like {@link #serve()}, with the given routes. */
     public void serve(List<Route> routes) {
         gateway.open(runtime().core().locator(), runtime().cellClient(), meters);
         restContext.open(runtime().core(), routes);

@@ -165,8 +165,8 @@ public final class LoginCommands {
                     new DeviceAuthorizationRequest.Builder(new ClientID(provider.clientId()))
                             .scope(Scope.parse(provider.scopes().orElse(SignIn.SCOPES)))
                             .endpointURI(URI.create(provider.deviceEndpoint().orElseThrow()));
-            // Auth0 issues no JWT without it; others ignore unknown parameters (RFC 8628, section
-            // 3.1)
+            // Auth0 issues a JWT only for an audience. Other providers ignore unknown parameters
+            // (RFC 8628, section 3.1).
             provider.audience()
                     .ifPresent(audience -> request.customParameter("audience", audience));
             var response =

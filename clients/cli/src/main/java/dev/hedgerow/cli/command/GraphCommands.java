@@ -170,7 +170,7 @@ public final class GraphCommands implements PlainCommand.Group {
         return session.answer(shown, this::print);
     }
 
-    /** Empty for a caller who may not read hidden properties, whose sizes it includes. */
+    /** Empty for a caller who may not read hidden properties, since the sizes include them. */
     private Optional<Graph.Storage> storage(Graph graph) {
         try {
             return Optional.of(session.server().graphs().storage(graph.id()));

@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
 public final class HideCommands {
     private final Session session;
 
-    /** The graphs that have answered. */
+    /** The results of the graphs for which the request succeeded. */
     record Answers(List<HiddenProperties> graphs) {}
 
     public HideCommands(Session session) {
@@ -72,7 +72,10 @@ public final class HideCommands {
                 change.dryRun().orElse(false));
     }
 
-    /** One graph of a pattern that fails must not leave the later ones unprotected. */
+    /**
+     * Sends the request to each matching graph. A failure does not stop it, so that the later
+     * graphs are still protected.
+     */
     private int each(String pattern, Function<String, HiddenProperties> request, boolean isDryRun) {
         var answers = new ArrayList<HiddenProperties>();
         List<String> graphs = pattern.contains("*") ? matching(pattern) : List.of(pattern);

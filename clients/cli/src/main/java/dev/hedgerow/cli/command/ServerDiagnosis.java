@@ -90,7 +90,7 @@ final class ServerDiagnosis {
         return findings;
     }
 
-    /** The graphs of one database share their warnings. */
+    /** Checks each source, and reports a database's warning once for all its graphs. */
     private void sources(HedgerowClient server) {
         var graphs = new LinkedHashMap<List<String>, List<String>>();
         for (Source.Page page :

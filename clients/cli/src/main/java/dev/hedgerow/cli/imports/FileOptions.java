@@ -127,7 +127,7 @@ final class FileOptions {
 
     /** The files with these options. */
     List<InputFile> apply(List<InputFile> files) {
-        // A mark contradicts --encoding only if there is no other file that the option can mean.
+        // A byte order mark contradicts --encoding only if the option can apply to no other file.
         boolean hasUnmarked =
                 encoding != null
                         && files.stream()

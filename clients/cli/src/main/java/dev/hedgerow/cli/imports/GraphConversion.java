@@ -123,7 +123,7 @@ public final class GraphConversion {
                 });
     }
 
-    /** Gives the copy the marks of the original, before it has rows. */
+    /** Hides the original's hidden properties in the copy too, before the copy has rows. */
     private void hide(String name, Schema typed) {
         List<String> marks =
                 hidden.stream()

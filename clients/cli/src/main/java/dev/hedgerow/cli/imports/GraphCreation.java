@@ -42,7 +42,7 @@ final class GraphCreation {
         }
         var rules = context.rules();
         Optional<Schema> edited = context.editedSchema();
-        // An error of the proposal can ask to edit this file.
+        // Name the schema file first, because an error of the proposal can ask to edit it.
         if (edited.isPresent() && !session.json()) {
             session.terminal()
                     .out()
@@ -87,7 +87,8 @@ final class GraphCreation {
         try {
             loaded = upload.create(text);
         } catch (RuntimeException e) {
-            // The next run would take it for the user's schema, and reject another --key.
+            // The next run would take the generated file for the user's schema, and reject another
+            // --key.
             if (!edited) {
                 Files.deleteIfExists(file);
             }

@@ -113,7 +113,7 @@ record PostgresImport(Session session, String address, DatabaseOptions options) 
         };
     }
 
-    /** The command reads the database itself, and has no query engine. */
+    /** Rejects tables that need a query engine, which the command line does not have. */
     private static List<TableMap> plain(List<TableMap> tables) {
         var mapping = new MappedTables(tables);
         for (TableMap table : tables) {

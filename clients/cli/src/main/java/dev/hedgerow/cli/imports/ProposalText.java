@@ -303,7 +303,8 @@ final class ProposalText {
         String value = problem.examples().getFirst();
         boolean isDate = problem.kind() == RowProblem.Kind.ODD_DATE;
         String column = problem.table().split(", ", 2)[0] + "." + problem.column();
-        // Null would discard a number or date that only has another form, unlike #DIV/0!.
+        // Suggest null only for a placeholder such as #DIV/0!, not for a number or date in another
+        // format.
         boolean hasValue = value.matches("(?s)(?!#).*[0-9].*");
         return "%s looks like %s, but stays a string because of '%s'; %s%s"
                 .formatted(

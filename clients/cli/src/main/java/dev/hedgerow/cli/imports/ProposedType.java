@@ -48,7 +48,7 @@ final class ProposedType {
 
     /**
      * @param rules of the open graph
-     * @param hidden its marks
+     * @param hidden the open graph's marks of hidden properties
      */
     ProposedType(String label, boolean isNode, List<LabelRule> rules, List<String> hidden) {
         this.hidden = hidden;

@@ -41,7 +41,10 @@ final class RejectedRows {
         return files;
     }
 
-    /** Under the same name, rows without a key would replace the first rows of their file. */
+    /**
+     * The name of the corrected file. Under the original name, rows without a key would replace the
+     * first rows of that file.
+     */
     private static String renamed(String path) {
         return Compression.plainName(path).replaceFirst("(\\.[^./]*)?$", ".corrected$1");
     }

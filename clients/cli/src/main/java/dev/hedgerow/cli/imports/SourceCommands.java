@@ -117,7 +117,7 @@ public final class SourceCommands implements PlainCommand.Group {
                 });
     }
 
-    /** The file for the directory of {@code apply}. */
+    /** The content of {@code source.json}, which {@code apply} reads from its directory. */
     private static Map<String, Object> deployed(Source.Upstream upstream, Source.Plan plan) {
         var members = new LinkedHashMap<String, Object>();
         members.put("address", upstream.address());
@@ -310,7 +310,7 @@ public final class SourceCommands implements PlainCommand.Group {
         return steer(graph, skip ? "skip" : "resume");
     }
 
-    /** With a pattern, all sources get the action before it waits for the first. */
+    /** Runs an action on one source, or starts it on all matching ones before waiting for any. */
     private int steer(String graph, String action) {
         UnaryOperator<Source> end =
                 Set.of("touch", "pause").contains(action) ? source -> source : this::await;
@@ -337,7 +337,10 @@ public final class SourceCommands implements PlainCommand.Group {
         source.verification().ifPresent(this::print);
     }
 
-    /** The answer to a failure goes only to the sources that it has paused. */
+    /**
+     * The matching sources. For confirm and skip, only those that are paused and wait for that
+     * action.
+     */
     private List<Source> chosen(String pattern, String action) {
         boolean isAnswer = Set.of("confirm", "skip").contains(action);
         Predicate<Source.Fault> asks =

@@ -121,7 +121,10 @@ final class ClassArchives {
                 : archive(folder, "server-", 26_000, command);
     }
 
-    /** An archive fits one class path. Under a read-only installation, the user keeps it. */
+    /**
+     * The JVM options for a command's class archive. Each class path has its own, which is in the
+     * user's cache if the installation is read-only.
+     */
     List<String> forClient(Command command) throws IOException {
         return archive(
                 folder != null ? folder : inCacheOfUser(home, environment),

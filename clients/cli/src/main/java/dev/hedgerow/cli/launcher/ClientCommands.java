@@ -18,7 +18,7 @@ public final class ClientCommands {
                                     + " token unhide use webhook")
                             .split(" ", -1));
 
-    /** How the names of the jars begin. Those from OAuth on renew a saved login. */
+    /** Prefixes of jar names. {@code oauth2-oidc-sdk-} and those after it renew a saved login. */
     private static final List<String> JARS =
             List.of(
                     ("hedgerow-cli hedgerow-client hedgerow-api hedgerow-kernel hedgerow-files picocli- fastcsv-"

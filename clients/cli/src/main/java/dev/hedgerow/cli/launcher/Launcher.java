@@ -108,7 +108,8 @@ final class Launcher {
         }
         add("-Dfile.encoding=UTF-8", "-Dstdout.encoding=UTF-8", "-Dstderr.encoding=UTF-8");
         if (!command.isClientOnly()) {
-            // With this option, the JVM cannot use its archived graph of modules.
+            // Client commands omit this option, because it disables the JVM's archived module
+            // graph.
             add("--enable-native-access=ALL-UNNAMED");
         }
         add("--sun-misc-unsafe-memory-access=allow");
@@ -158,7 +159,7 @@ final class Launcher {
         add("-XX:TrimNativeHeapInterval=" + IDLE_MILLIS);
 
         if (command.has("--managed")) {
-            // A library's server lives briefly, and C2 pays only in loops over rows
+            // A managed server is short-lived, so the C2 compiler pays off only in loops over rows
             // (docs/internals/clients.md).
             add("-XX:+UnlockDiagnosticVMOptions");
             add("-XX:CompilerDirectivesFile=" + new File(home, "lib/compiler.directives"));
@@ -199,7 +200,7 @@ final class Launcher {
         line.addAll(archives.forClient(command));
         add("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
         add("-Xmx" + Math.max(defaultHeap(SMALL_HEAP_MEGABYTES), heap) + "m");
-        // At another address than its own, the JVM would rewrite every page of an archive.
+        // Map the class archive at its preferred address, because relocation rewrites every page.
         add("-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0");
         // Picocli would load the classes of JDBC, and search all jars for Groovy.
         add("-Dpicocli.converters.excludes=java.sql.*", "-Dpicocli.disable.closures=true");

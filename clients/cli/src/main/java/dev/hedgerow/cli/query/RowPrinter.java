@@ -27,7 +27,7 @@ public final class RowPrinter {
 
     /**
      * The inline markup of CommonMark, and GitHub's tables, strikethrough and formulas. An
-     * underscore within a word is none.
+     * underscore within a word is not markup.
      */
     private static final Pattern MARKUP =
             Pattern.compile("[\\\\`*\\[\\]<&|~$]|(?<!\\p{Alnum})_|_(?!\\p{Alnum})");

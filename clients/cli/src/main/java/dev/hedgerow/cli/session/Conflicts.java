@@ -25,7 +25,9 @@ public final class Conflicts {
         print(session, refusal, true);
     }
 
-    /** The same for an import, with the problem and the option of each conflict. */
+    /**
+     * Like {@link #print}, for an import: also prints problems and the options that resolve them.
+     */
     public static void printInFull(Session session, ClientException refusal) {
         print(session, refusal, false);
         explain(session, refusal);
@@ -82,7 +84,7 @@ public final class Conflicts {
                 .forEach(each -> session.print("  " + TextFormat.plain(each.problem())));
     }
 
-    /** Prints the option that resolves each conflict whose id the table can lack. */
+    /** Prints the problem and the resolving option of each conflict whose id the table may omit. */
     private static void explain(Session session, ClientException refusal) {
         for (History.Conflict each :
                 session.json() ? List.<History.Conflict>of() : refusal.conflicts()) {

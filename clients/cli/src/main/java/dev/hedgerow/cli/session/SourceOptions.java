@@ -2,7 +2,7 @@ package dev.hedgerow.cli.session;
 
 import dev.hedgerow.api.Source;
 
-/** What {@code source} and {@code apply} have in common. */
+/** The options that the commands {@code source} and {@code apply} share. */
 public final class SourceOptions {
     public static final String FILE = "source.json";
     public static final String PASSWORD = "HEDGEROW_SOURCE_PASSWORD";

@@ -53,7 +53,7 @@ public final class ResponseLines implements AutoCloseable {
         return incomplete(what, cause);
     }
 
-    /** The same for a response that is not read by line. */
+    /** The error of a truncated response that is not read line by line. */
     public static ClientException incomplete(String what, Exception cause) {
         return ClientException.local(
                 Failure.UNAVAILABLE,

@@ -37,7 +37,10 @@ public final class ChunkPatch {
         return Objects.requireNonNullElse(values[position], ifNull);
     }
 
-    /** A value in UTF-8, which is empty for null. Null unless it is a text that is packed. */
+    /**
+     * The UTF-8 bytes of a text, or no bytes for a null value. Null if the value is no text, or is
+     * too long to be packed.
+     */
     byte @Nullable [] packed(int position) {
         if (!(valueOr(position, "") instanceof String text)
                 || text.length() > ChunkBuilder.PACKED_MAX) {

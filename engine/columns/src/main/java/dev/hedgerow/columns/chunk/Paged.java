@@ -188,7 +188,7 @@ public final class Paged<T> {
     public static final class Editor<T> {
         private final Paged<T> old;
 
-        /** Those of the old list until the first change. */
+        /** Shared with the old list until the first change. */
         private @Nullable Object[][] pages;
 
         private int size;

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * version reads beyond its own texts, so each stays immutable.
  */
 public final class TextChunk extends Chunk {
-    /** The room of an array, as a share of its texts. */
+    /** A growing array gets its length divided by this as spare room. */
     private static final int ROOM_SHARE = 4;
 
     private final byte[] utf8;
@@ -113,8 +113,8 @@ public final class TextChunk extends Chunk {
     }
 
     /**
-     * Continues another version with the rows from {@code first} to before {@code end}, of which
-     * those after the last one are empty. Returns where their texts end.
+     * Copies the rows from {@code first} to before {@code end} into the arrays of a new version.
+     * Rows beyond this chunk's last one are empty. Returns the offset at which the texts end.
      */
     private int copy(int first, int end, byte[] into, int[] intoEnds) {
         int at = first == 0 ? 0 : intoEnds[first - 1];

@@ -105,7 +105,7 @@ public final class Mask {
         return properties;
     }
 
-    /** The schema without them. */
+    /** The schema without the hidden properties. */
     public Schema schema() {
         return masked;
     }
@@ -114,7 +114,7 @@ public final class Mask {
         return ofNodes ? nodes : relationships;
     }
 
-    /** The type of an entity. All those of an open graph have the first one. */
+    /** The type of an entity. In an open graph, all nodes share one, as do all relationships. */
     OfType of(boolean isNode, long entity) {
         return types(isNode).get(TablesGraph.typeOrdinal(entity));
     }
@@ -129,7 +129,7 @@ public final class Mask {
         return hides;
     }
 
-    /** The names that any entity hides whose labels can meet a condition. */
+    /** The hidden properties of all types whose labels can meet the condition. */
     Set<String> hidden(boolean ofNodes, Predicate<Set<String>> labels) {
         if (masked.isOpen()) {
             return types(ofNodes).getFirst().hidden();
@@ -177,7 +177,7 @@ public final class Mask {
                         violations);
     }
 
-    /** Replaces the advice to add a property that is only hidden. */
+    /** Replaces an error's advice to add a property, if that property exists but is hidden. */
     private HedgerowException explained(HedgerowException failure) {
         String message = String.valueOf(failure.getMessage());
         Optional<String> unknown =

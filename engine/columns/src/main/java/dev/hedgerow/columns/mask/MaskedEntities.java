@@ -102,7 +102,7 @@ abstract class MaskedEntities<S extends EntitySet> implements EntitySet {
             super(all, hidden);
         }
 
-        /** The tables are faster with node sets of their own. */
+        /** Unwraps a masked set, because the tables have fast paths for their own node sets. */
         private static NodeSet whole(NodeSet nodes) {
             return nodes instanceof Nodes masked ? masked.all : nodes;
         }

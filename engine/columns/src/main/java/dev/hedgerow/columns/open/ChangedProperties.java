@@ -30,7 +30,7 @@ final class ChangedProperties {
     private final PropertyColumns before;
     private final PropertyColumns after;
 
-    /** Those of both versions, sorted. */
+    /** The property names of both versions, sorted. */
     private final String[] names;
 
     /** The names in UTF-8, once they were written. */

@@ -5,7 +5,10 @@ import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.OpenValues;
 import java.util.Map;
 
-/** Two versions of the nodes, or of the relationships. Confined to one thread. */
+/**
+ * Compares rows in two versions of the node table, or of the relationship table. Confined to one
+ * thread.
+ */
 final class TablePair {
     private final boolean ofNodes;
     private final OpenTable old;

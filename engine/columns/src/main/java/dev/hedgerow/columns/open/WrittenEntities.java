@@ -134,7 +134,7 @@ final class WrittenEntities {
             return WrittenEntities.key(after, ofNodes, row);
         }
 
-        /** A new entity with a random id has no name for others. */
+        /** No other transaction can refer to a new entity with a random id. */
         @Override
         public boolean isNamed(int row) {
             return old.exists(row) || now.identities().has(row);

@@ -42,7 +42,7 @@ public final class RawValues {
         var column = new ColumnType(type);
         return value ->
                 switch (value) {
-                    // Also with nanoseconds, which a write refuses, it must compare by its instant.
+                    // A time compares by its instant, even with nanoseconds, which a write refuses.
                     case ZonedDateTime time when type == ValueType.Scalar.DATE_TIME ->
                             time.withZoneSameInstant(ZoneOffset.UTC);
                     case Long _ when type == ValueType.Scalar.I64 -> value;

@@ -98,7 +98,7 @@ public record SchemaVocabulary(Schema schema) implements GraphVocabulary {
         return Stream.concat(schema.nodes().stream(), schema.edges().stream());
     }
 
-    /** Those of all properties, or of their elements. */
+    /** The types of all properties; for a list, the type of its elements. */
     private Stream<ValueType> valueTypes() {
         return types().flatMap(type -> type.properties().stream())
                 .map(each ->

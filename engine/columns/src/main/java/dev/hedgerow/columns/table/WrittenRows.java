@@ -15,8 +15,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rows that a statement has written: their changes, and the keys of those that are as they
- * were.
+ * The rows that a statement has written: their changes, and the keys of the rows that it has
+ * written without effect.
  */
 public final class WrittenRows {
     private final Schema schema;
@@ -74,7 +74,10 @@ public final class WrittenRows {
         return isOnDemand ? new OnDemand() : computed;
     }
 
-    /** An entity that was deleted and created again has two rows, and can also be among these. */
+    /**
+     * The keys of the rows written without effect. An entity that was deleted and created again has
+     * two rows, so it can be both here and in {@link #changes}.
+     */
     public List<EntityKey> unchanged() {
         return new AbstractList<>() {
             @Override

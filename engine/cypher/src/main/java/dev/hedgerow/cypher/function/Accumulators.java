@@ -188,7 +188,7 @@ public final class Accumulators {
         private double floats;
         private long count;
 
-        /** The sum of the integers is exact: this, and what has overflowed. */
+        /** The exact sum of the integers is this plus {@link #overflow}. */
         private long integers;
 
         private BigDecimal overflow = BigDecimal.ZERO;

@@ -29,7 +29,10 @@ public final class FunctionLibrary {
     /** A value of {@code MERGE}, as the graph would store it. */
     public static final String AS_STORED = "as stored";
 
-    /** A literal with more digits than a float has is a call of this with a decimal. */
+    /**
+     * A literal with more digits than a float holds is parsed as a call of this function with a
+     * decimal argument.
+     */
     public static final String LONG_FLOAT = "tofloat";
 
     /**

@@ -99,7 +99,7 @@ final class TemporalFunctions {
         }
         return switch (arguments[0]) {
             case String text -> TemporalParser.parse(type, text);
-            // With its zone alone, it would be the present time.
+            // Without the null fields, the zone alone would give the current time.
             case Map<?, ?> fields when hasOnlyAZone(fields) -> null;
             case Map<?, ?> fields -> TemporalFields.build(type, fields, context.now());
             case Temporal point ->

@@ -49,7 +49,7 @@ public final class Coercions {
     /** By {@link #identity}, the conversion of each of the {@link #operands}. */
     private final IdentityHashMap<Object, List<Optional<Coercion>>> noted = new IdentityHashMap<>();
 
-    /** The same for the last of equal expressions. */
+    /** Like {@link #noted}, but by structural equality. Of equal expressions, the last one wins. */
     private final Map<Expression, List<Optional<Coercion>>> byStructure = new HashMap<>();
 
     private boolean isEmpty = true;
@@ -61,7 +61,10 @@ public final class Coercions {
         this.shapes = shapes;
     }
 
-    /** The analysis copies expressions, but keeps their positions and patterns. */
+    /**
+     * An object that identifies an expression and its copies: the analysis copies expressions, but
+     * keeps their positions and patterns.
+     */
     private static Object identity(Expression node) {
         return switch (node) {
             case Comparison comparison -> comparison.position();
@@ -167,8 +170,8 @@ public final class Coercions {
     }
 
     /**
-     * Notes what follows the columns of a projection. A part that repeats a column is not analysed,
-     * and must stay equal to it.
+     * Notes an ORDER BY or WHERE of a projection. A part that repeats a column is not analysed, so
+     * it gets the column's conversions, and stays equal to it.
      */
     void repeats(Expression expression) {
         if (!isEmpty) {
@@ -188,7 +191,9 @@ public final class Coercions {
         isEmpty &= digits(call, vocabulary).isEmpty();
     }
 
-    /** Such a literal is a decimal in a graph that has decimals. */
+    /**
+     * The exact value of a {@link FunctionLibrary#LONG_FLOAT} literal, if the graph has decimals.
+     */
     static Optional<BigDecimal> digits(Expression node, GraphVocabulary vocabulary) {
         return node instanceof FunctionCall(String name, _, List<Expression> arguments, _)
                         && name.equals(FunctionLibrary.LONG_FLOAT)
@@ -224,7 +229,8 @@ public final class Coercions {
                             case "F64" -> mayBeDecimal(own);
                             default -> type.name().equals("VECTOR");
                         })
-                // Another type of the same name must not see the converted value.
+                // Skip a type if another target has the same Cypher type, but needs another
+                // conversion.
                 .filter(type ->
                         targets.stream()
                                 .allMatch(
@@ -277,7 +283,7 @@ public final class Coercions {
         if (coercion == null) {
             return value;
         }
-        // MERGE writes the original of a value of Json, so that must stay in the tree.
+        // A Json literal is not folded, because MERGE writes its unconverted value.
         boolean folds = !coercion.equals(Coercion.JSON);
         if (folds
                 && value instanceof ListLiteral(var items)

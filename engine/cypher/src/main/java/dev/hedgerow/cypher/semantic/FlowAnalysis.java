@@ -44,7 +44,7 @@ public final class FlowAnalysis {
                     "isempty",
                     "keys");
 
-    /** These read no property either, and return entities. */
+    /** These functions read no property, and can return the entities that they get. */
     private static final Set<String> PASSING =
             Set.of("collect", "coalesce", "head", "last", "tail", "reverse");
 
@@ -235,7 +235,9 @@ public final class FlowAnalysis {
         }
     }
 
-    /** The name can be one that has left the scope, so it keeps what it had. */
+    /**
+     * Binds a pattern's variable. It keeps any earlier taint, as scopes are not tracked exactly.
+     */
     private void bind(String name, @Nullable LabelExpression labels) {
         Set<String> names =
                 labels instanceof LabelExpression.Name only ? Set.of(only.name()) : Set.of();
@@ -360,7 +362,10 @@ public final class FlowAnalysis {
         };
     }
 
-    /** A list's condition decides about its elements, so it counts. */
+    /**
+     * The taint of an expression with a local variable, such as a list comprehension. The condition
+     * counts too, because it selects the elements.
+     */
     private Taint local(
             Expression.Variable variable,
             Taint element,

@@ -79,7 +79,7 @@ record Mismatch(Side left, String operator, Side right, Position position) {
                                 : each);
     }
 
-    /** Whether an equality fails only for the value. */
+    /** Whether the sides of an equality share a type, so that another value could match. */
     private boolean sharesType(List<Shape.Type> own, List<Shape.Type> others) {
         return EQUALITIES.contains(operator)
                 && own.stream()

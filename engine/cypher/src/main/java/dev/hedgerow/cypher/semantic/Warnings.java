@@ -151,7 +151,7 @@ public final class Warnings {
     }
 
     private static Notification warning(Use use, Set<String> known) {
-        // The search for the nearest name has no checkpoints.
+        // Leave the event loop, because the search for the nearest name has no checkpoints.
         InlineThread.offload();
         Optional<String> nearest =
                 known.size() > CANDIDATES_MAX

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param conversion returns what it cannot convert unchanged
  */
 public record Coercion(String type, UnaryOperator<Object> conversion) {
-    /** Rounds the fractions in a value to floats, as which queries read those of {@code Json}. */
+    /** Rounds the fractions in a value to floats, which is how queries read {@code Json} values. */
     public static final Coercion JSON = new Coercion("Json", Coercion::rounded);
 
     private static Object rounded(Object value) {
@@ -51,7 +51,9 @@ public record Coercion(String type, UnaryOperator<Object> conversion) {
         return copy == null ? list : copy;
     }
 
-    /** By its type, because ORDER BY finds its column by the structure of an expression. */
+    /**
+     * Compares only the type, because ORDER BY finds its column by the structure of an expression.
+     */
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof Coercion coercion && type.equals(coercion.type);

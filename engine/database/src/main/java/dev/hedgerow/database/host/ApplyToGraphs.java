@@ -243,7 +243,7 @@ public final class ApplyToGraphs implements OperationType<ApplyToGraphs.Request>
         try {
             change.prepare(new GraphId(graph.id()));
         } catch (HedgerowException e) {
-            // The change fails in the same way, and reports it.
+            // Change.apply meets the same failure of this graph later, and reports it.
             throwIfOfTheOperation(e, steps);
         }
     }

@@ -123,7 +123,7 @@ public final class CheckedMerges {
             try {
                 return commit.apply(tx -> requireNoChecks(tx, graph, into), request);
             } catch (Unchecked _) {
-                // The branch has got its first check, which runs below.
+                // The branch has got its first check meanwhile, so the checked path below is taken.
             }
         }
         return queues.withLock(
@@ -159,7 +159,7 @@ public final class CheckedMerges {
             try {
                 return commit.apply(tx -> requireNoChecks(tx, graph, into), revert);
             } catch (Unchecked _) {
-                // The branch has got its first check, which runs below.
+                // The branch has got its first check meanwhile, so the checked path below is taken.
             }
         }
         return queues.withLock(
@@ -221,7 +221,8 @@ public final class CheckedMerges {
             return _ -> {};
         }
         if (checked.isFinal()) {
-            // Otherwise only the commit asks the gate, so that conflicts come first.
+            // Refuse early. If the merge can have conflicts, only the commit asks the gate, so that
+            // they are reported first.
             var _ = gate.override(checked.result());
         }
         return tx -> gate.override(checked.result()).accept(tx);
@@ -233,7 +234,10 @@ public final class CheckedMerges {
         }
     }
 
-    /** The view is newer than the transaction, and lacks the checks that the merge itself adds. */
+    /**
+     * Fails if the branch has checks. It reads a view that is newer than the transaction, and lacks
+     * the checks that the merge itself adds.
+     */
     private static void requireNoChecks(Transaction tx, Graph graph, String branch) {
         graph.excludeChangesOfQueries(tx, branch);
         if (hasChecks(graph, branch)) {

@@ -151,7 +151,8 @@ public final class Erase implements OperationType<Erase.Request> {
                 .preview(
                         rows,
                         search -> {
-                            // mentions that accept nothing see each text
+                            // these Mentions match nothing, so redact only passes each text to the
+                            // search
                             var none =
                                     new Erasure.Mentions(
                                             _ -> false,
@@ -286,7 +287,10 @@ public final class Erase implements OperationType<Erase.Request> {
         return true;
     }
 
-    /** A replaced graph has the only copy of the commits after a backup, so no erasure ends it. */
+    /**
+     * Fails while a graph that a restore has replaced can be undeleted. That graph has the only
+     * copy of the commits after the backup, so an erasure does not purge it.
+     */
     private static void requirePurged(List<GraphId> restorable) {
         if (!restorable.isEmpty()) {
             throw HedgerowException.of(

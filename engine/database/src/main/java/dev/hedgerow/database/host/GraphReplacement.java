@@ -366,7 +366,7 @@ public final class GraphReplacement {
                 .toList();
     }
 
-    /** Those in this cell. */
+    /** The {@link #restorable} predecessors in this cell. */
     List<GraphId> restorableHere(Reader reader, GraphId graph) {
         return predecessors(reader, graph).stream()
                 .filter(each -> isRestorable(reader, each.graph(), each.replaced()))

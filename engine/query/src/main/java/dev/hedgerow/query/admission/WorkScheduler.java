@@ -429,8 +429,8 @@ public final class WorkScheduler {
         }
 
         /**
-         * Requests that grow together would all be refused at once. So one of each owner waits for
-         * the memory that the others give up.
+         * Requests that grow together would all be refused at once. So one request of each owner
+         * waits for the memory that the refused ones release.
          */
         private void takeOrWait(long more) {
             if ((outer == null ? this : outer).borrows) {

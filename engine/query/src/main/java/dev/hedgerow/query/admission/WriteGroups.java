@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A group only schedules. Each statement runs on its own thread, takes its locks, is validated
  * and becomes a commit of its own, so none depends on the success of another. A group never waits
- * for further statements, and one that takes long sends the others on alone.
+ * for further statements, and if one takes long, the others continue without a group.
  */
 public final class WriteGroups {
     /** Larger writes have enough work of their own, and run in parallel. */
@@ -39,7 +39,7 @@ public final class WriteGroups {
     private final BooleanSupplier isEnabled;
     private final ReentrantLock lock = new ReentrantLock();
 
-    /** Only of branches on which a statement has its turn. */
+    /** Has an entry only while a statement of the branch has its turn. */
     @GuardedBy("lock")
     private final Map<Branch, Line> lines = new HashMap<>();
 
@@ -47,7 +47,10 @@ public final class WriteGroups {
     private static final class Line {
         private final Deque<Seat> waiting = new ArrayDeque<>();
 
-        /** Empty unless somebody waits, who so sees if the running statement takes too long. */
+        /**
+         * The submissions that are held back. Empty unless a statement waits, which runs them if
+         * the running one takes too long.
+         */
         private List<Runnable> held = new ArrayList<>();
 
         private @Nullable Seat running;
@@ -64,8 +67,8 @@ public final class WriteGroups {
     }
 
     /**
-     * @param isEnabled false while transactions wait for other servers, which they must do at the
-     *     same time. The log of a cluster lingers for them instead.
+     * @param isEnabled false while transactions wait for other servers, since those waits must
+     *     overlap. The log of a cluster then batches the transactions instead.
      */
     public WriteGroups(Clock clock, BooleanSupplier isEnabled) {
         this.isEnabled = isEnabled;
@@ -104,7 +107,9 @@ public final class WriteGroups {
         return seat;
     }
 
-    /** Returns the submissions that nobody else would run any more. */
+    /**
+     * Waits in the queue. Returns held submissions that the caller must run, as nobody else will.
+     */
     @GuardedBy("lock")
     private List<Runnable> await(Line line, Seat seat, WaitLimit limit) {
         seat.isShared = true;
@@ -131,7 +136,7 @@ public final class WriteGroups {
         }
     }
 
-    /** Sends all statements of a line on alone, and returns their submissions. */
+    /** Lets all waiting statements continue without a group, and returns the held submissions. */
     @GuardedBy("lock")
     private List<Runnable> dissolve(Line line, Branch branch) {
         lines.remove(branch, line);
@@ -171,7 +176,7 @@ public final class WriteGroups {
         }
     }
 
-    /** The place of one statement. Only its own thread calls it. */
+    /** One statement's part in a group. Only its own thread calls it. */
     public final class Seat implements AutoCloseable {
         private final Branch branch;
         private final Condition called = lock.newCondition();
@@ -188,7 +193,7 @@ public final class WriteGroups {
             called.signal();
         }
 
-        /** Whether it has met other statements, whose commits then lie around its own. */
+        /** Whether it has waited for other statements, whose commits can then precede its own. */
         public boolean isShared() {
             return isShared;
         }

@@ -59,7 +59,8 @@ final class EmbeddingRun {
             } catch (HedgerowException e) {
                 progress.check();
                 if (embedded > 0 && e.failure().kind() == Failure.Kind.UNAVAILABLE) {
-                    // The successor has all attempts, so a rate limit ends no job that progresses.
+                    // The next time slice starts with no failed attempts, so a rate limit does not
+                    // end a job that makes progress.
                     return new EmbedOperation.Result(embedded, false);
                 }
                 failure = e;

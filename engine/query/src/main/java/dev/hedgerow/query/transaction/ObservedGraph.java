@@ -121,7 +121,7 @@ final class ObservedGraph implements GraphData {
             return reader.codes(entities, count, into);
         }
 
-        /** Only filters use it. */
+        /** Reports no read: only filters call it, so the client sees none of the values. */
         @Override
         public int select(long[] entities, int count, TextMatch match, int[] rows) {
             return reader.select(entities, count, match, rows);

@@ -45,7 +45,10 @@ import org.jspecify.annotations.Nullable;
 public final class SeenValues implements AutoCloseable {
     private static final long BYTES_MAX = 4 << 20;
 
-    /** For one property in one statement, so that a filter over a scan leaves room for others. */
+    /**
+     * The limit for one property in one statement, so that a filtered scan does not use up the
+     * memory.
+     */
     private static final int ENTITIES_MAX = 1_000;
 
     private static final int ENTRY_BYTES = 200;
@@ -89,7 +92,7 @@ public final class SeenValues implements AutoCloseable {
                 : null;
     }
 
-    /** The same for a read that sends its rows while it runs. */
+    /** Like {@link #observe}, for a read that sends its rows while it runs. */
     public @Nullable Execution observeRead(PropertyFlow flow, GraphVersion version) {
         return flow.revealsValues() ? new Execution(flow, version, version.data(), true) : null;
     }
@@ -242,7 +245,10 @@ public final class SeenValues implements AutoCloseable {
             }
         }
 
-        /** Makes it part of the transaction. Returns what it has overwritten, seen or unseen. */
+        /**
+         * Adds the values that this execution has read to the transaction's. Returns the properties
+         * that it has overwritten: as computed if the client had seen them, else as constant.
+         */
         public Assignments accept() {
             hasEnded = true;
             synchronized (SeenValues.this) {

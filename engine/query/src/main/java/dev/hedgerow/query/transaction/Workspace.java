@@ -160,7 +160,9 @@ public final class Workspace implements AutoCloseable {
         this.locks = shared.locks().open(this.branch, job);
     }
 
-    /** Takes the version that a statement sees, which can lack hidden properties. */
+    /**
+     * Makes {@link #shown} omit the values that are hidden in the version that a statement sees.
+     */
     public void showFailuresAs(GraphVersion visible) {
         masked = visible.hidden().isEmpty() ? null : visible;
     }
@@ -381,7 +383,8 @@ public final class Workspace implements AutoCloseable {
             }
             List<LockTable.Request> requests = reserveAndListLocks(executed);
             if (!locks.tryLock(requests)) {
-                // The holder can be a member of the group, whose commit waits for this turn to end.
+                // End the turn first: the lock's holder can be in this group, and its commit waits
+                // for that.
                 seat.close();
                 if (!mayWait) {
                     deferredLocks = requests;

@@ -42,13 +42,15 @@ import org.jspecify.annotations.Nullable;
  * states them for the commit.
  */
 final class WriteSet {
-    /** Of a key with its entries in sets, and of the objects for its row in a rebase or commit. */
+    /** The memory of a key with its set entries, and of its row's objects in a rebase or commit. */
     private static final int KEY_BYTES = 512;
 
     /** The changes while only one statement has any. They can be millions, and need no keys. */
     private List<Change> ofOneStatement = List.of();
 
-    /** In their place, the entities that several statements have changed. */
+    /**
+     * The changed entities. Replaces {@link #ofOneStatement} once several statements have changes.
+     */
     private final Set<EntityKey> changedKeys = new LinkedHashSet<>();
 
     private final Set<String> types = new LinkedHashSet<>();

@@ -192,7 +192,7 @@ public final class Authorizer {
         }
     }
 
-    /** Refuses what is not on the list of {@link MaskedCallers}, if the caller is one. */
+    /** Refuses the action if the graph has hidden properties that the caller may not read. */
     public void checkUnmasks(Principal principal, String what, CatalogEntry graph) {
         if (MaskedCallers.includes(principal, graph)) {
             throw refuse(
@@ -371,7 +371,7 @@ public final class Authorizer {
             return counted(
                     principal, needed, allowed(principal, needed, what, nameOrId, found.get()));
         }
-        // This explains why there is none.
+        // No graph was found. The lookup in a snapshot throws the error that says why.
         try (var now = store.snapshot()) {
             return graph(now, principal, needed, what, nameOrId);
         }

@@ -31,7 +31,7 @@ public final class MaskedCallers {
 
     private static final Set<Endpoint<?, ?>> ROUTES =
             Set.of(
-                    // It finds its way.
+                    // Graphs, branches and schemas
                     AccessEndpoints.SHOW_HIDDEN_PROPERTIES,
                     ArchiveEndpoints.WAKE_GRAPH,
                     BranchEndpoints.LIST_BRANCHES,
@@ -42,7 +42,7 @@ public final class MaskedCallers {
                     GraphEndpoints.LIST_GRAPHS,
                     GraphEndpoints.SHOW_GRAPH,
                     SchemaEndpoints.SHOW_SCHEMA,
-                    // It queries and searches.
+                    // Queries and searches
                     QueryEndpoints.CANCEL_RUNNING_QUERY,
                     QueryEndpoints.CHECK_QUERY,
                     QueryEndpoints.LIST_RUNNING_QUERIES,
@@ -58,7 +58,7 @@ public final class MaskedCallers {
                     TransactionEndpoints.RENEW_TRANSACTION,
                     TransactionEndpoints.ROLL_BACK_TRANSACTION,
                     TransactionEndpoints.RUN_STATEMENT,
-                    // It proposes changes, and reads their review.
+                    // Proposed changes and their reviews
                     BranchEndpoints.CREATE_BRANCH,
                     BranchEndpoints.DELETE_BRANCH,
                     ReviewEndpoints.CLOSE_REVIEW,
@@ -112,7 +112,7 @@ public final class MaskedCallers {
         return unmasks(principal, grant -> grant.includes(id, name));
     }
 
-    /** The same for all graphs of its tenant. */
+    /** Whether the caller may read the hidden properties of all graphs of its tenant. */
     public static boolean unmasksAll(Principal principal) {
         return unmasks(principal, Grant::hasAllGraphs);
     }
@@ -136,12 +136,12 @@ public final class MaskedCallers {
         return CALLS.contains(call);
     }
 
-    /** The caller of a route. */
+    /** Notes the route in the principal if masked callers may use it. */
     public static Principal entering(Principal principal, Endpoint<?, ?> endpoint) {
         return allows(endpoint) ? principal.through(endpoint.path()) : principal;
     }
 
-    /** The caller of a session that only runs Cypher. */
+    /** Notes in the principal that its session only runs Cypher, which masked callers may do. */
     public static Principal enteringCypher(Principal principal) {
         return principal.through("cypher");
     }

@@ -100,7 +100,7 @@ public final class Suspensions {
         return KeyRange.prefix(SERVICE, Tuple.of(prefix));
     }
 
-    /** Of all tenants. The current account pays for the list. */
+    /** The suspended credentials of all tenants. The current account pays for the list's memory. */
     public static List<Suspended> list(Reader reader) {
         var found = new ArrayList<Suspended>();
         for (Kind kind : Kind.values()) {
@@ -143,7 +143,7 @@ public final class Suspensions {
         };
     }
 
-    /** One that was revoked since it was listed stays revoked. */
+    /** Resumes credentials. One that was revoked since it was listed stays revoked. */
     public static void resume(Store store, List<Suspended> all) {
         all.stream()
                 .gather(Gatherers.windowFixed(AT_ONCE))

@@ -346,7 +346,10 @@ public final class ApplyResource {
                 source.map(DeployedSource.Plan::confirmations).filter(each -> !each.isEmpty()));
     }
 
-    /** A caller that only reads plans for somebody else. */
+    /**
+     * The violation if the branch's protection stops the caller. A caller without the schema
+     * privilege gets none, because somebody else will apply its plan.
+     */
     private static Optional<Violation> protection(Principal principal, Graph graph, String branch) {
         return Optional.of(
                         new Violation(

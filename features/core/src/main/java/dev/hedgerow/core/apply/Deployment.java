@@ -133,7 +133,8 @@ final class Deployment implements ApplyToGraphs.Change {
         Graph graph = open(id);
         PropertyMarks marks = marks(graph);
         List<String> missing = tree.missingMarks(marks);
-        // The marks precede their properties, and can only be checked after them.
+        // Properties are hidden before the migrations create them, so the marks are validated
+        // afterwards.
         if (!missing.isEmpty()) {
             var _ = authorizer.checkAllBranches(caller, PropertyMarks.ACTION, graph.entry());
             marks.change(caller, all -> all.addAll(missing));
@@ -145,7 +146,7 @@ final class Deployment implements ApplyToGraphs.Change {
         return hasMigrated || !missing.isEmpty();
     }
 
-    /** A new mark that is invalid goes again, so that the next run reports it too. */
+    /** Validates a mark. An invalid new one is removed, so that the next run reports it too. */
     private void check(PropertyMarks marks, String mark, List<String> added) {
         try (var now = engine.store().snapshot()) {
             marks.check(now, mark);

@@ -520,7 +520,7 @@ public final class GraphResource {
         }
     }
 
-    /** Sets what says since when and why a graph is behind its source. */
+    /** Sets the function that tells since when and why a graph is behind its source. */
     public void onSourceLag(BiFunction<Reader, CatalogEntry, Optional<Source.Period>> lag) {
         sourceLag = lag;
     }

@@ -201,8 +201,8 @@ public final class GraphSettings implements GraphPart {
     }
 
     /**
-     * The settings that a clone has got from its origin, without the marks, which the catalog has.
-     * It keeps them when it is promoted.
+     * The settings that a clone has got from its origin, except the hidden properties, which are in
+     * the catalog. A promoted clone keeps these settings.
      */
     public static Manifest.Settings ofOrigin(Reader reader, GraphId graph) {
         return new Manifest.Settings(

@@ -23,7 +23,10 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Checks and changes the marks of a graph's hidden properties. */
+/**
+ * Checks and changes a graph's marks: the names, such as {@code Customer.email}, that say which
+ * properties are hidden.
+ */
 public record PropertyMarks(Engine engine, Authorizer authorizer, Graph graph) {
     public static final String ACTION = "change hidden properties";
 
@@ -82,7 +85,10 @@ public record PropertyMarks(Engine engine, Authorizer authorizer, Graph graph) {
         }
     }
 
-    /** An open graph accepts any name, so a misspelt one would hide nothing without a word. */
+    /**
+     * The marks that match no property of an open graph. Such a graph accepts any name, so a
+     * misspelt mark would silently hide nothing.
+     */
     public List<String> unused(Principal principal, List<String> marks) {
         if (marks.isEmpty() || !main().isOpen()) {
             return List.of();

@@ -177,7 +177,9 @@ public final class Captions {
                 : text;
     }
 
-    /** The same for texts that look alike: a subset of the skeleton of Unicode TR 39. */
+    /**
+     * A form that is equal for texts that look alike: a subset of the skeleton of Unicode TR 39.
+     */
     public static String skeleton(String text) {
         String plain =
                 isAscii(text)

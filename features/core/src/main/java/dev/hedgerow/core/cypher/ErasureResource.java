@@ -116,7 +116,10 @@ public final class ErasureResource {
                 plan.notes());
     }
 
-    /** It wakes a hibernated graph. A query reads the rows of all branches. */
+    /**
+     * Opens the graph, and wakes it if it hibernates. The caller must administer all branches,
+     * because an erasure's query reads them all.
+     */
     private Graph open(Principal principal, String act, String name) {
         Graph graph = authorizer.graph(principal, Privilege.ADMINISTER, act, name);
         var _ = authorizer.checkAllBranches(principal, act, graph.entry());
@@ -154,7 +157,8 @@ public final class ErasureResource {
                                 Optional.empty(),
                                 LIMITS)
                         .chargedTo(principal.account());
-        // The query must see what the database has deleted or made anonymous, and that value stays.
+        // The query must see the deletions and anonymized values of the graph's source, because an
+        // erasure of earlier values keeps the current one.
         staleness.catchUp(graph, CATCH_UP_MAX);
         return engine.preview(
                 principal.origin(),

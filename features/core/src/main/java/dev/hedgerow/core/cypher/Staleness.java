@@ -62,7 +62,7 @@ public final class Staleness {
             Optional<String> position,
             Optional<Source.Period> behind,
             boolean isLatest) {
-        /** The reason can quote a row that has failed. */
+        /** The status without its reason, which can quote a row that has failed. */
         Status masked() {
             return new Status(
                     state,
@@ -94,7 +94,7 @@ public final class Staleness {
     public record Report(List<String> warnings, Optional<Source.Freshness> source) {
         static final Report NONE = new Report(List.of(), Optional.empty());
 
-        /** For a protocol without records. */
+        /** The source's freshness as a map, for a protocol that cannot send records. */
         public Optional<Map<String, Object>> sourceFields() {
             return source.map(each -> {
                 var fields = new LinkedHashMap<String, Object>();
@@ -145,7 +145,7 @@ public final class Staleness {
         catalogs.add(store.lastModified(upstream.catalog()));
     }
 
-    /** Sets who waits for positions, before the server serves. */
+    /** Sets the implementation of {@link Positions}. Called before the server accepts requests. */
     public void awaitWith(Positions waiter) {
         positions = Optional.of(waiter);
     }

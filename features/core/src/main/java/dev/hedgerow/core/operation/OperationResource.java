@@ -258,7 +258,8 @@ public final class OperationResource {
             return false;
         }
         List<GraphId> graphs = graphs(operation);
-        // The report of an operation can quote values, and that of a pattern names no graph.
+        // The report of an operation can quote values, and an operation on a pattern names no graph
+        // to check.
         return (Permissions.readsAll(principal)
                         && (!authorizer.isMaskedSomewhere(principal)
                                 || (graphs.isEmpty()

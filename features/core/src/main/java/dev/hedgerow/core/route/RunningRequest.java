@@ -39,7 +39,7 @@ public final class RunningRequest {
         }
     }
 
-    /** The same for one step only. */
+    /** Like {@link #whenAbandoned(Runnable)}, but only while the step runs. */
     public <T> T whenAbandoned(Runnable action, Supplier<T> step) {
         whenAbandoned(action);
         try {
@@ -49,7 +49,7 @@ public final class RunningRequest {
         }
     }
 
-    /** Whether it is worth looking for the client. */
+    /** Whether a disconnect would cancel anything, so that the connection is worth checking. */
     public boolean needsClient() {
         return cancel != null && !isAbandoned;
     }

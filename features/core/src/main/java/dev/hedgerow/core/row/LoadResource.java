@@ -193,7 +193,8 @@ public final class LoadResource {
                         open,
                         load,
                         (policy, request) -> {
-                            // This can wait for the client, so it is a part of the operation.
+                            // Reading the records can wait for the upload, so it runs inside the
+                            // operation.
                             List<AppliedMigration> records = inputs.migrations();
                             if (ExportedMigrations.areAdopted(open, load.branch(), records)) {
                                 var _ =
@@ -245,7 +246,7 @@ public final class LoadResource {
         return load(principal, graph, load, Set.of());
     }
 
-    /** The same for rows in which properties were computed from their old values. */
+    /** Loads inputs as one commit, in which some properties were computed from their old values. */
     public WriteResult load(Principal principal, String graph, Load load, Set<String> computed) {
         Graph open = authorizer.commit(principal, LOAD_ROWS, graph, load.branch());
         WriteOutcome.Committed committed =

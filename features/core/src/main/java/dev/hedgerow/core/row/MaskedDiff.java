@@ -146,7 +146,7 @@ public record MaskedDiff(Store store, Graphs graphs, Graph graph) {
         });
     }
 
-    /** The baseline of an import has the values of its file. */
+    /** Omits system rows except stored queries: an import's baseline can have hidden values. */
     private static boolean isShown(Change change) {
         String type = change.key().type();
         return RowViews.isShown(change) && (type.equals(Schema.QUERIES) || !Schema.isSystem(type));

@@ -263,7 +263,7 @@ public final class RowResource {
         Graph open = authorizer.graph(call.principal(), Privilege.READ, READ_ROWS, request.graph());
         try (GraphView view = released(open, at)) {
             var hidden = authorizer.hidden(call.principal(), open);
-            // Whether the node exists would tell a hidden key.
+            // Fails if a key is hidden, because whether the node exists would reveal its value.
             var _ = hidden.mask(view.schema());
             Node stored = node(view, request.type(), request.key(), open.entry().name() + "@" + at);
             Node node = new MaskedRows(hidden).node(stored);

@@ -217,7 +217,10 @@ public final class StoredQueryResource {
         return run(call, runner, open, query, request.form(), request.body());
     }
 
-    /** Other states have rows that were withdrawn, or that nobody has reviewed or released. */
+    /**
+     * Allows main and the caller's own branches. Other versions can have rows that were withdrawn,
+     * or that nobody has reviewed or released.
+     */
     private static boolean mayRunAt(Principal principal, Graph graph, ViewAddress at) {
         return at.equals(ViewAddress.MAIN)
                 || (at instanceof ViewAddress.Head(String branch)
@@ -317,7 +320,8 @@ public final class StoredQueryResource {
         String branch = Parameters.branch(request.on());
         Graph graph = authorizer.commit(call.principal(), SAVE_QUERY, request.graph(), branch);
         QueryValidator.checkRoom(graph, branch, List.of(query));
-        // Others can run it with their rights, and the outcome of a check is no secret.
+        // A masked caller's query stays masked: others can run it with their rights, and everybody
+        // sees the outcome of a check.
         SavedQuery stored =
                 MaskedCallers.includes(call.principal(), graph.entry()) ? query.masked() : query;
         validator.check(call.principal(), graph, branch, stored);

@@ -15,7 +15,8 @@ import java.util.TreeSet;
  * Where the commits of a local branch come from, apart from main.
  *
  * @param sources the creation timestamps of the branch, and of those whose commits it has
- * @param merged the commits that it has merged, because a deleted branch can be no source
+ * @param merged the commits that it has merged, because a deleted branch is missing from {@code
+ *     sources}
  */
 record Ancestry(Set<CommitTimestamp> sources, List<CommitTimestamp> merged) {
     private static final int COMMITS_MAX = 1_000;

@@ -188,7 +188,7 @@ final class ServerRemote implements Remote {
 
     private static Manifest.Settings settings(Untrusted page) {
         if (page.find("captions").isEmpty()) {
-            // The origin runs a release that sends none.
+            // The origin runs an older release, which sends no settings.
             return Manifest.Settings.NONE;
         }
         var captions = new TreeMap<String, String>();

@@ -232,7 +232,8 @@ final class Connection extends ByteToMessageDecoder implements Link {
                     var _ = channel.writeAndFlush(Unpooled.wrappedBuffer(chunks), promise);
                 };
         if (InlineThread.isInline()) {
-            // Netty would take the session for another thread, and wake its own selector.
+            // Defer the write: Netty would treat the session as a foreign thread, and wake its own
+            // selector.
             inlineWrite = write;
         } else {
             write.run();

@@ -188,7 +188,7 @@ final class Forwarder {
                         member,
                         visit.principal(),
                         visit.endpoint().equals(OperationEndpoints.WATCH_ALL));
-        // The other server then sees what it would see of a client of its own.
+        // If the client disconnects, so does this server, and the other one cancels the work.
         RunningRequest.current().whenAbandoned(exchange::abandon);
         boolean isRelayed = false;
         try {

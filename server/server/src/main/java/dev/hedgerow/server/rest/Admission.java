@@ -68,8 +68,9 @@ final class Admission {
     }
 
     /**
-     * The {@link HeapWatchdog} can end any request before its turn, and one that only reads at each
-     * checkpoint. It cancels the statements, loads and merges of others through the engine.
+     * Runs a handler in the caller's turn. The {@link HeapWatchdog} can end any request before
+     * that, and a read also at each checkpoint. It cancels the statements, loads and merges of
+     * other requests through the engine.
      */
     Reply serve(Route route, HeapWatchdog watchdog, Supplier<Reply> handler) {
         RunningRequest request = RunningRequest.current();
@@ -138,7 +139,10 @@ final class Admission {
         /** The base cost covers shorter lines. */
         private static final int SHORT_BYTES = 16 << 10;
 
-        /** The stored row, its strings, the growing buffer of its line, and the line. */
+        /**
+         * A line's size is charged this often: for the stored row, its strings, the growing buffer,
+         * and the line itself.
+         */
         private static final int COPIES = 5;
 
         private final LineSink sink;

@@ -23,21 +23,21 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * The defence behind the accounting of memory, for what its estimates miss. Like the real-memory
- * circuit breaker of Elasticsearch, it looks at the heap itself, after each collection.
+ * Protects the heap from what the estimates of memory accounting miss. Like the real-memory circuit
+ * breaker of Elasticsearch, it looks at the heap itself, after each collection.
  *
- * <p>If the heap is nearly full, new requests wait. If a full collection confirms it, the caller
- * with the most running work loses all that is not committing, and then the next one, until there
- * is room. If nothing is left to cancel, admission resumes: waiting would free nothing.
+ * <p>If the heap is nearly full, new requests wait. If a full collection confirms it, it cancels
+ * the uncommitted work of the caller with the most running work, and then that of the next one,
+ * until there is room. If nothing is left to cancel, admission resumes: waiting would free nothing.
  */
 public final class HeapWatchdog implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(HeapWatchdog.class.getName());
     private static final int FULL_PERCENT = 90;
 
-    /** A collection can go unnoticed. */
+    /** The longest time between two checks, because a collection can go unnoticed. */
     private static final Duration CHECK = Duration.ofSeconds(1);
 
-    /** For cancelled work to release its memory. */
+    /** How long cancelled work gets to release its memory. */
     private static final Duration UNWINDING_MAX = Duration.ofSeconds(3);
 
     private static final Duration ADMISSION_MAX = Duration.ofSeconds(10);

@@ -272,7 +272,8 @@ public final class RestContext {
 
     private void charge(HttpCall call, Principal principal) {
         if (call.peer().isPresent()) {
-            // Not for the calls of a tool, whose request is admitted and may hold memory.
+            // The local calls of an MCP tool skip this: their request is admitted, and may hold
+            // memory.
             watchdog.admit();
         }
         call.chargeTo(tokens, principal.account());
