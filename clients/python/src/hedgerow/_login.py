@@ -71,7 +71,7 @@ class Login:
             # The series changes with a logout, which must also end a login that was replaced.
             is_signed_out = not saved or saved.get("series") != login.get("series")
             if is_signed_out or (has_expired and not login.get("refresh")):
-                raise AccessError(_ENDED, code="unauthenticated", fix=_again(self.url))
+                raise AccessError(_ENDED, code="unauthenticated", fix=_login_advice(self.url))
             if has_expired:
                 refresh = login["refresh"]
                 tokens = _post(
@@ -98,7 +98,7 @@ def explained(error: HedgerowError, tokens: Callable[[], str] | None) -> Hedgero
     return AccessError(
         message,
         code=error.code,
-        fix=_again(tokens.url),
+        fix=_login_advice(tokens.url),
         idempotency_key=error.idempotency_key,
         status=error.status,
     )
@@ -165,9 +165,9 @@ def _refused(reason: str, url: str) -> AccessError:
     return AccessError(
         f"Sign-in failed: {reason}",
         code="unauthenticated",
-        fix=_again(url),
+        fix=_login_advice(url),
     )
 
 
-def _again(url: str) -> str:
+def _login_advice(url: str) -> str:
     return f"use {command('auth', 'login', url)} again, or 'hedgerow auth logout'"

@@ -61,7 +61,7 @@ async function probe(): Promise<void> {
 }
 
 /** Records an answer. A starting server also answers, so the connection counts as lost until a probe finds it ready. */
-export function answered(): void {
+export function noteAnswer(): void {
     if (state.lostAt !== null && !isProbing) {
         void probe();
     }

@@ -160,7 +160,7 @@ export function Failure({ error, retry, place, children }: FailureOptions) {
 }
 
 /** A sign-in or a wait ends these failures, so they say nothing about the data. */
-const isPassing = (error: Error): boolean =>
+const isTransient = (error: Error): boolean =>
     !(error instanceof HedgerowError) || [401, 408, 429].includes(error.status) || error.status > 501;
 
 /** Shows the state of a request: its data, a placeholder, or the reason why there is none, or none any more. */
@@ -173,7 +173,7 @@ export function Loaded<T>({
     lines?: number;
     children: (data: T) => ReactNode;
 }) {
-    if (of.data !== undefined && (!of.error || isPassing(of.error))) {
+    if (of.data !== undefined && (!of.error || isTransient(of.error))) {
         return children(of.data);
     }
     return of.error ? <Failure error={of.error} retry={() => void of.refetch()} /> : <Placeholder lines={lines ?? 4} />;

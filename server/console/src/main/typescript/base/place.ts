@@ -252,7 +252,7 @@ export function go(place: Place): void {
 }
 
 /** Changes the address for links and reloads, without a new entry in the history. */
-export function rename(place: Place): void {
+export function replaceAddress(place: Place): void {
     history.replaceState(null, "", address(place));
     window.dispatchEvent(new Event(MOVED));
 }

@@ -1,7 +1,7 @@
 /** Requests to the server that served the page. They have its session, and update the state of the connection. */
 import { HedgerowError, NoAnswer, received } from "hedgerow-client/http";
 import * as http from "hedgerow-client/http";
-import { answered, lost, setSignedOut } from "./connection";
+import { lost, noteAnswer, setSignedOut } from "./connection";
 import { parse } from "./json";
 import { sessionHeader } from "./secret";
 
@@ -13,7 +13,7 @@ function failed(path: string, error: unknown): never {
     if (error instanceof NoAnswer) {
         lost();
     } else if (error instanceof HedgerowError) {
-        answered();
+        noteAnswer();
         if (error.status === 401 && path !== "/v1/session") {
             setSignedOut(true);
         }
@@ -26,7 +26,7 @@ export async function send(method: string, path: string, options: RequestOptions
     const response = await http
         .send(method, path, { ...options, parse, headers: sessionHeader() })
         .catch((error: unknown) => failed(path, error));
-    answered();
+    noteAnswer();
     return response;
 }
 

@@ -8,7 +8,7 @@ import { count, plural } from "../base/format";
 import { editable } from "../base/input";
 import { Button, Failure, Link, Loaded, TypeName } from "../base/parts";
 import { PickerButton } from "../base/picker";
-import { type Place, go, isMoment, rename } from "../base/place";
+import { type Place, go, isMoment, replaceAddress } from "../base/place";
 import { send } from "../base/request";
 import { hue, own } from "../base/values";
 import { Bar } from "../frame";
@@ -143,7 +143,7 @@ function Rows({ place, schema, type, view }: { place: DataPlace; schema: Schema;
         setSelection(next);
         setPage(0);
         const { where: _where, sort: _sort, ...rest } = place;
-        rename({ ...rest, where: next.where, ...(next.sort ? { sort: next.sort } : {}) });
+        replaceAddress({ ...rest, where: next.where, ...(next.sort ? { sort: next.sort } : {}) });
     };
     // a new Airport is an Entity too, if all others are
     const labels = impliedLabels(useLabelSets(schema).data ?? [], type.name);

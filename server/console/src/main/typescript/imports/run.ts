@@ -6,7 +6,7 @@ import type { FileChoice, ImportChoices, ImportProposal, LoadImport, LoadedImpor
 import { HedgerowError, NoAnswer, newKey } from "hedgerow-client/http";
 import { lineGroups } from "hedgerow-client/lines";
 import { count } from "../base/format";
-import { answered, lost, setSignedOut } from "../base/connection";
+import { lost, noteAnswer, setSignedOut } from "../base/connection";
 import { parse } from "../base/json";
 import { request, send } from "../base/request";
 import { sessionHeader } from "../base/secret";
@@ -38,7 +38,7 @@ function upload(path: string, file: File, onProgress: (bytes: number) => void, s
             reject(new NoAnswer());
         };
         call.onload = () => {
-            answered();
+            noteAnswer();
             if (call.status === 200) {
                 resolve();
                 return;

@@ -85,7 +85,7 @@ function TimeLine({ operation, readAt }: { operation: Operation; readAt: number 
 }
 
 /** A schema changes in one commit, so its versions before and after tell what a cancellation has left. */
-function SchemaLeft({ operation: { id, request, startedAt, endedAt } }: { operation: Operation }) {
+function SchemaAfterCancel({ operation: { id, request, startedAt, endedAt } }: { operation: Operation }) {
     const { graph, branch } = request as { graph: string; branch: string };
     const versions = useQuery({
         queryKey: ["left", id],
@@ -112,12 +112,12 @@ function SchemaLeft({ operation: { id, request, startedAt, endedAt } }: { operat
 }
 
 /** What a cancelled operation has left. */
-function Left({ operation }: { operation: Operation }) {
+function StateAfterCancel({ operation }: { operation: Operation }) {
     if (!operation.startedAt) {
         return <p>It had not begun, so it changed nothing.</p>;
     }
     return operation.kind === "apply-schema" ? (
-        <SchemaLeft operation={operation} />
+        <SchemaAfterCancel operation={operation} />
     ) : (
         <p>What it had committed stays. The rest was not done.</p>
     );
@@ -215,7 +215,7 @@ function OperationRow({ operation, readAt, open }: { operation: Operation; readA
                     {progress.total ? ` of ${count(progress.total)}` : ""} {progress.unit}
                 </p>
             )}
-            {operation.state === "cancelled" && <Left operation={operation} />}
+            {operation.state === "cancelled" && <StateAfterCancel operation={operation} />}
             <TimeLine operation={operation} readAt={readAt} />
             {mayChange && <Actions operation={operation} />}
         </details>

@@ -7,7 +7,7 @@ import { count, milliseconds, plural, totals } from "../base/format";
 import { Button, Chip, CopyButton, Failure, Segments, dropSecondClick } from "../base/parts";
 import { hasPassword } from "../base/passwords";
 import { PickerButton } from "../base/picker";
-import { type Place, type Result as Shown, address, rename } from "../base/place";
+import { type Place, type Result as Shown, address, replaceAddress } from "../base/place";
 import { captionProperty } from "../base/values";
 import { Bar } from "../frame";
 import { WriteFailure } from "../reviews/repeat";
@@ -252,7 +252,7 @@ export default function QueryView({ place }: { place: QueryPlace }) {
     const showInAddress = (shown: Tab, options: Partial<QueryPlace> = {}) => {
         const next = { ...placeOf(graph, shown, checks[shown.id]?.parameters ?? []), base, show, ...options };
         own.current = address(next);
-        rename(next);
+        replaceAddress(next);
     };
     const changeTabs = (next: (tabs: Tabs) => Tabs) => {
         const after = next(tabs);
@@ -274,7 +274,7 @@ export default function QueryView({ place }: { place: QueryPlace }) {
         start({ ...result!.query, cypher: rest.join("\n;\n"), at: branch });
     };
     /** Moves the tab to another version. A query that only reads runs again there; any other result is dropped. */
-    const travel = (branch: string, moment: string | undefined) => {
+    const showVersion = (branch: string, moment: string | undefined) => {
         update({ branch, moment });
         showInAddress({ ...tab, branch, moment });
         if (runner.isWriting) {
@@ -370,7 +370,7 @@ export default function QueryView({ place }: { place: QueryPlace }) {
                     </>
                 }
             >
-                <AtPicker graph={graph} branch={tab.branch} moment={tab.moment} onChange={travel} />
+                <AtPicker graph={graph} branch={tab.branch} moment={tab.moment} onChange={showVersion} />
             </Bar>
             <TabList tabs={tabs} change={changeTabs} onClose={runner.forget} />
             <div className="editor-frame" onKeyDownCapture={dropHeldRun}>
@@ -433,7 +433,7 @@ export default function QueryView({ place }: { place: QueryPlace }) {
                 graph={graph}
                 branch={tab.branch}
                 moment={tab.moment}
-                onChange={(moment) => travel(tab.branch, moment)}
+                onChange={(moment) => showVersion(tab.branch, moment)}
             />
         </div>
     );

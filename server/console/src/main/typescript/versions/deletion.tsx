@@ -8,7 +8,7 @@ import { Confirm } from "../form";
 import { useOpenReviews } from "../reviews/data";
 
 /** The most forks, and the most reviews, that the confirmation names. */
-const NAMED = 10;
+const NAMED_MAX = 10;
 /** The server counts no further. */
 export const COUNTED = 100;
 
@@ -49,16 +49,16 @@ function Deletion({ branch, tree }: { branch: Branch; tree: TreeEntry[] }) {
                 </li>
                 {forks.length > 0 && (
                     <li>
-                        These forks go with their unmerged commits: {forks.slice(0, NAMED).join(", ")}
-                        {forks.length > NAMED && `, and ${count(forks.length - NAMED)} more`}.
+                        These forks go with their unmerged commits: {forks.slice(0, NAMED_MAX).join(", ")}
+                        {forks.length > NAMED_MAX && `, and ${count(forks.length - NAMED_MAX)} more`}.
                     </li>
                 )}
-                {reviews.slice(0, NAMED).map(({ id, title }) => (
+                {reviews.slice(0, NAMED_MAX).map(({ id, title }) => (
                     <li key={id}>
                         Review #{id}, <bdi>{title}</bdi>, will be closed, and can no longer show its changes.
                     </li>
                 ))}
-                {reviews.length > NAMED && <li>So will {plural(reviews.length - NAMED, "more review")}.</li>}
+                {reviews.length > NAMED_MAX && <li>So will {plural(reviews.length - NAMED_MAX, "more review")}.</li>}
             </ul>
             <p className="muted">This cannot be undone.</p>
         </Confirm>

@@ -252,7 +252,7 @@ public final class GraphClient {
     }
 
     public QueryResult query(Query query) {
-        return QueryRows.whole(
+        return QueryRows.readWhole(
                 transport, QueryEndpoints.QUERY, new QueryInGraph(graph, ValueForm.PLAIN, query));
     }
 

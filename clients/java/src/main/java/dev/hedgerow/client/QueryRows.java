@@ -18,7 +18,7 @@ import tools.jackson.core.JsonToken;
 
 /** The rows of a query, read while the server computes them. Not thread-safe. */
 public final class QueryRows implements AutoCloseable {
-    private static final String WHAT = "The result";
+    private static final String ERROR_SUBJECT = "The result";
 
     /** One parser reads all lines, because creating one costs more than parsing a row. */
     private final JsonParser parser;
@@ -32,7 +32,7 @@ public final class QueryRows implements AutoCloseable {
             parser.nextToken();
             header = objectLine().header().orElseThrow(QueryRows::cutOff);
         } catch (JacksonException e) {
-            throw ResponseLines.incomplete(WHAT, e);
+            throw ResponseLines.incomplete(ERROR_SUBJECT, e);
         }
     }
 
@@ -45,7 +45,7 @@ public final class QueryRows implements AutoCloseable {
      * Runs a query without streaming. Fails if a retried write gets a replayed response, whose
      * missing rows would look like an empty result.
      */
-    static <Q> QueryResult whole(Transport transport, Endpoint<Q, QueryResult> endpoint, Q query) {
+    static <Q> QueryResult readWhole(Transport transport, Endpoint<Q, QueryResult> endpoint, Q query) {
         QueryResult result = transport.call(endpoint, query);
         if (result.written().filter(QueryResult.Written::replayed).isPresent()
                 && !result.columns().isEmpty()) {
@@ -70,7 +70,7 @@ public final class QueryRows implements AutoCloseable {
     }
 
     private static ClientException cutOff() {
-        return ResponseLines.incomplete(WHAT, new IllegalStateException("no summary"));
+        return ResponseLines.incomplete(ERROR_SUBJECT, new IllegalStateException("no summary"));
     }
 
     /** The commit and the columns. */
@@ -94,7 +94,7 @@ public final class QueryRows implements AutoCloseable {
             }
             return Optional.of(row);
         } catch (JacksonException e) {
-            throw ResponseLines.incomplete(WHAT, e);
+            throw ResponseLines.incomplete(ERROR_SUBJECT, e);
         }
     }
 
@@ -117,7 +117,7 @@ public final class QueryRows implements AutoCloseable {
         try {
             parser.close();
         } catch (JacksonException e) {
-            throw ResponseLines.incomplete(WHAT, e);
+            throw ResponseLines.incomplete(ERROR_SUBJECT, e);
         }
     }
 

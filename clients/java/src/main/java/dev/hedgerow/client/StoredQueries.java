@@ -67,7 +67,7 @@ public final class StoredQueries {
 
     /** Runs a stored query. A mutation makes one commit. */
     public QueryResult run(String name, StoredQuery.RunStoredQuery run) {
-        return QueryRows.whole(
+        return QueryRows.readWhole(
                 transport,
                 StoredQueryEndpoints.RUN_STORED_QUERY,
                 new RunStoredQueryRequest(graph, name, ValueForm.PLAIN, run));
@@ -83,7 +83,7 @@ public final class StoredQueries {
 
     /** Runs one query of a {@code .gq} file without storing it. */
     public QueryResult run(StoredQuery.RunGq run) {
-        return QueryRows.whole(
+        return QueryRows.readWhole(
                 transport,
                 StoredQueryEndpoints.RUN_GQ,
                 new RunGqRequest(graph, ValueForm.PLAIN, run));

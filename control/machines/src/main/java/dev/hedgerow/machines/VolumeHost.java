@@ -57,13 +57,13 @@ public final class VolumeHost {
         this.environment = environment;
         Optional<InstanceId> used = read(folder.resolve("used"));
         wantsEmptyVolume = hasCellToken && used.isEmpty();
-        id = registerPatiently(zone, used);
+        id = registerWithRetries(zone, used);
         // only now is it a spare, so nobody chooses a retired id
         renew();
     }
 
     /** Retries while the provider is unavailable, for at most {@link #START_MAX}. */
-    private InstanceId registerPatiently(Optional<String> zone, Optional<InstanceId> used) {
+    private InstanceId registerWithRetries(Optional<String> zone, Optional<InstanceId> used) {
         Clock clock = environment.clock();
         for (Deadline end = clock.deadline(START_MAX); ; clock.sleep(Poll.interval(provider))) {
             try {

@@ -31,7 +31,7 @@ public record Assignments(Set<String> computed, Set<String> constant) {
      * Adds what only the execution shows: a constant that replaces a value which the client has
      * seen counts as computed.
      */
-    public Assignments observed(Assignments overwritten) {
+    public Assignments correctedBy(Assignments overwritten) {
         return new Assignments(
                 union(computed, overwritten.computed),
                 overwritten.constant.stream()

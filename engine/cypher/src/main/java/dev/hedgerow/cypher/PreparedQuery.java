@@ -380,7 +380,7 @@ public final class PreparedQuery {
             }
             execution.finish();
             if (execution.changes() > 0) {
-                execution.writer().assigns(flow().assignments());
+                execution.writer().addAssignments(flow().assignments());
             }
         } catch (StackOverflowError _) {
             throw CypherError.UNSUPPORTED.at(

@@ -97,7 +97,7 @@ final class Batches implements PreparedQuery.Transactions {
                                     plan.query()
                                             .runBatches(
                                                     this,
-                                                    QueryParameters.in(
+                                                    QueryParameters.forGraph(
                                                             plan.version().data(),
                                                             call.request().parameters()),
                                                     executor.limits(call.with(account)));

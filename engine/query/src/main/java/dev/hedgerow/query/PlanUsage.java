@@ -22,7 +22,7 @@ final class PlanUsage {
         return wasShort;
     }
 
-    void ran(long nanos) {
+    void recordRun(long nanos) {
         boolean isShort = nanos < SHORT_NANOS;
         if (wasShort != isShort) {
             wasShort = isShort;
@@ -34,7 +34,7 @@ final class PlanUsage {
         return wasShort && !wroteMany;
     }
 
-    void committed(long rows) {
+    void recordCommit(long rows) {
         boolean isMany = rows > WriteGroups.ROWS_MAX;
         if (wroteMany != isMany) {
             wroteMany = isMany;

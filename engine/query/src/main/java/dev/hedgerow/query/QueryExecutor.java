@@ -548,7 +548,7 @@ final class QueryExecutor {
                             () ->
                                     query.execute(
                                             data,
-                                            QueryParameters.in(data, call.request().parameters()),
+                                            QueryParameters.forGraph(data, call.request().parameters()),
                                             limits,
                                             call.request().dbms(),
                                             new QueryHistory(
@@ -561,7 +561,7 @@ final class QueryExecutor {
             return summary;
         } finally {
             release.run();
-            prepared.ifPresent(each -> each.usage().ran(clock.nanos() - begun));
+            prepared.ifPresent(each -> each.usage().recordRun(clock.nanos() - begun));
         }
     }
 

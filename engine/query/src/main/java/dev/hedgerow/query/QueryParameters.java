@@ -30,7 +30,7 @@ public final class QueryParameters {
      * The name suffix of a parameter's second copy, which has decimals for the fractions that a
      * float would round.
      */
-    private static final String DIGITS = "\0digits";
+    private static final String EXACT_SUFFIX = "\0digits";
 
     private final boolean typed;
     private final boolean allowsRows;
@@ -55,7 +55,7 @@ public final class QueryParameters {
             values.put(name, reader.value(json));
             if (reader.hasRounded) {
                 reader.keepsDigits = true;
-                values.put(name + DIGITS, reader.value(json));
+                values.put(name + EXACT_SUFFIX, reader.value(json));
             }
         });
         return values;
@@ -65,14 +65,14 @@ public final class QueryParameters {
      * The parameters as a graph sees them. If it has decimals, a fraction keeps the digits that a
      * float would lose, as a literal does.
      */
-    static Map<String, @Nullable Object> in(
+    static Map<String, @Nullable Object> forGraph(
             GraphData graph, Map<String, @Nullable Object> parameters) {
-        if (parameters.keySet().stream().noneMatch(name -> name.endsWith(DIGITS))
+        if (parameters.keySet().stream().noneMatch(name -> name.endsWith(EXACT_SUFFIX))
                 || !graph.vocabulary().declares("Decimal")) {
             return parameters;
         }
         var exact = new LinkedHashMap<String, @Nullable Object>(parameters);
-        exact.replaceAll((name, value) -> parameters.getOrDefault(name + DIGITS, value));
+        exact.replaceAll((name, value) -> parameters.getOrDefault(name + EXACT_SUFFIX, value));
         return exact;
     }
 

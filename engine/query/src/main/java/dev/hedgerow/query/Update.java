@@ -95,7 +95,7 @@ final class Update {
         try (Dbms.Savepoint savepoint = call.request().dbms().savepoint()) {
             Result result = workspace.run(() -> attempt(savepoint), call.waitLimit());
             if (observed != null) {
-                workspace.observed(observed.accept());
+                workspace.correctAssignments(observed.accept());
             }
             return result;
         } catch (HedgerowException e) {
@@ -121,7 +121,7 @@ final class Update {
             throw workspace.shown(e);
         }
         long rows = outcome.commit().map(commit -> commit.counts().total()).orElse(0L);
-        call.log().plan().ifPresent(plan -> plan.usage().committed(rows));
+        call.log().plan().ifPresent(plan -> plan.usage().recordCommit(rows));
         Result result = outcome.result();
         return outcome.commit()
                 .map(commit ->

@@ -28,7 +28,7 @@ final class HiddenResource {
     private static final int PAGE = 1_000;
 
     /** Only the control cell knows all tokens and users. */
-    private static final CellLink.Method<Readers, HiddenProperties.AffectedReaders> LOSING =
+    private static final CellLink.Method<Readers, HiddenProperties.AffectedReaders> AFFECTED_READERS =
             new CellLink.Method<>(
                     "hidden.losing", Readers.class, HiddenProperties.AffectedReaders.class);
 
@@ -43,7 +43,7 @@ final class HiddenResource {
 
     HiddenResource(Core core) {
         this.core = core;
-        core.locator().link().serve(LOSING, this::losing);
+        core.locator().link().serve(AFFECTED_READERS, this::affectedReaders);
     }
 
     List<Route> routes() {
@@ -88,7 +88,7 @@ final class HiddenResource {
                                 !hide.isEmpty()
                                         && Authorizer.allowsInTenant(
                                                 principal, Privilege.ADMINISTER))
-                        .map(this::losing);
+                        .map(this::affectedReaders);
         List<String> warnings = marks.unused(principal, hide);
         return core.store()
                 .transact(tx -> {
@@ -118,10 +118,10 @@ final class HiddenResource {
         return all.stream().map(marks::parse).toList();
     }
 
-    private HiddenProperties.AffectedReaders losing(Graph graph) {
+    private HiddenProperties.AffectedReaders affectedReaders(Graph graph) {
         var readers = new Readers(graph.entry().tenant(), graph.id(), graph.entry().name());
         HiddenProperties.AffectedReaders known =
-                core.locator().link().call(Cell.CONTROL, LOSING, readers);
+                core.locator().link().call(Cell.CONTROL, AFFECTED_READERS, readers);
         return new HiddenProperties.AffectedReaders(
                 known.tokens(),
                 known.users(),
@@ -134,7 +134,7 @@ final class HiddenResource {
                         .toList());
     }
 
-    private HiddenProperties.AffectedReaders losing(Readers readers) {
+    private HiddenProperties.AffectedReaders affectedReaders(Readers readers) {
         var tokens = new ArrayList<String>();
         List<AccessToken> page = core.accessTokens().list(readers.tenant(), Optional.empty(), PAGE);
         while (!page.isEmpty()) {

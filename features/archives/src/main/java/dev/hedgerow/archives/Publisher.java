@@ -233,13 +233,13 @@ final class Publisher {
      */
     Cleaned erase() {
         Optional<byte[]> found = manifest();
-        return isOwn(found) ? purged(rewrite(found)) : leftAlone();
+        return isOwn(found) ? purgeVersions(rewrite(found)) : leftAlone();
     }
 
     /**
      * Purges old versions of the publication's files, also of those that earlier sweeps deleted.
      */
-    private Cleaned purged(Cleaned cleaned) {
+    private Cleaned purgeVersions(Cleaned cleaned) {
         var _ = location.purge(Publisher::isPublished);
         return cleaned;
     }
@@ -292,7 +292,7 @@ final class Publisher {
     Cleaned remove() {
         Cleaned cleaned =
                 isOwn(manifest())
-                        ? purged(new Cleaned(to, deleteAll(), Optional.empty()))
+                        ? purgeVersions(new Cleaned(to, deleteAll(), Optional.empty()))
                         : leftAlone();
         var _ =
                 core.store()

@@ -122,7 +122,7 @@ final class ChangeRouter {
                 .forEach((table, reason) ->
                         routes.getOrDefault(table, new Route())
                                 .all
-                                .forEach(each -> each.lacksChanges(entry.commit(), table, reason)));
+                                .forEach(each -> each.onUnknownChanges(entry.commit(), table, reason)));
         for (ChangeLog.Change change : entry.changes()) {
             Route route = routes.get(change.table());
             if (route != null) {
@@ -139,7 +139,7 @@ final class ChangeRouter {
             route.layout = commit < newestCheckpoint ? "" : change.layout();
         }
         route.unfiltered.forEach(each -> each.add(commit, change));
-        route.watchers.forEach(each -> each.notice(commit, change.table(), false));
+        route.watchers.forEach(each -> each.markQueriesStale(commit, change.table(), false));
         route.groups.forEach((rule, group) -> {
             if (rule.parent().isPresent()) {
                 routeChild(rule, group, commit, change);
@@ -173,7 +173,7 @@ final class ChangeRouter {
                                     : departed.getOrDefault(id, to);
                     if (!earlier.equals(to)) {
                         Stream.concat(earlier.stream(), to.stream())
-                                .forEach(each -> each.moved(commit, change.table()));
+                                .forEach(each -> each.onRowMoved(commit, change.table()));
                     }
                 });
     }

@@ -44,8 +44,8 @@ final class Continuity {
     }
 
     /** Takes the next transaction, before any graph gets it. */
-    void pass(ChangeLog.Entry entry) {
-        reach(entry.commit());
+    void recordTransaction(ChangeLog.Entry entry) {
+        verifyUpTo(entry.commit());
         lastCommit = entry.commit();
         lastTime = entry.time();
     }
@@ -54,10 +54,10 @@ final class Continuity {
      * Proves or disproves the graphs whose checkpoints are up to a position. All transactions
      * before that position must have been recorded.
      */
-    void reach(long position) {
+    void verifyUpTo(long position) {
         while (!unproven.isEmpty() && unproven.element().position() <= position) {
             Subscriber next = unproven.remove();
-            next.decide(next.checkpoint().witness().filter(this::holds).isPresent());
+            next.setContinuity(next.checkpoint().witness().filter(this::holds).isPresent());
         }
     }
 

@@ -204,7 +204,7 @@ final class Follower implements Runnable {
             next = poll(log, WISH_CHECK);
         }
         for (Deadline full = clock.deadline(BATCH_MAX); next.isPresent(); ) {
-            continuity.pass(next.get());
+            continuity.recordTransaction(next.get());
             router.route(next.get());
             bytes += next.get().bytes();
             next =
@@ -213,7 +213,7 @@ final class Follower implements Runnable {
                             : poll(log, Duration.ZERO);
         }
         long position = log.position();
-        continuity.reach(position);
+        continuity.verifyUpTo(position);
         List<Subscriber> busy = subscribers.values().stream().filter(Subscriber::hasWork).toList();
         inParallel(
                 busy,
@@ -224,7 +224,7 @@ final class Follower implements Runnable {
                         subscribers.remove(each.id());
                     }
                 });
-        inParallel(awaited(position), each -> each.grant(position, continuity));
+        inParallel(awaited(position), each -> each.storeAwaitedCheckpoint(position, continuity));
         return busy.stream().noneMatch(Subscriber::hasDiverged);
     }
 
@@ -433,7 +433,7 @@ final class Follower implements Runnable {
                         .mapToLong(each ->
                                 each.isProven()
                                         ? each.position()
-                                        : Retention.unproven(each.checkpoint()))
+                                        : Retention.proofStart(each.checkpoint()))
                         .min()
                         .orElseThrow();
         long from = Math.max(released, needed);
@@ -454,7 +454,7 @@ final class Follower implements Runnable {
         long position = log.position();
         inParallel(
                 subscribers.values().stream()
-                        .filter(each -> isDue || each.hasNews(position, continuity.server()))
+                        .filter(each -> isDue || each.needsCheckpoint(position, continuity.server()))
                         .toList(),
                 each -> each.idle(position, continuity));
         if (isDue) {

@@ -115,11 +115,11 @@ final class NetChanges {
                         states.keySet().stream()
                                 .filter(this::hasMoved)
                                 .findFirst()
-                                .map(id -> moved(id.table().table().table())))
+                                .map(id -> movedRowReason(id.table().table().table())))
                 .or(() -> respelled().map("a key of %s has changed its case"::formatted));
     }
 
-    static String moved(String table) {
+    static String movedRowReason(String table) {
         return "a row of %s has moved to another tenant with its children".formatted(table);
     }
 

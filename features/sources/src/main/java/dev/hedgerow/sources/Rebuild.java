@@ -187,7 +187,7 @@ final class Rebuild {
                             // nothing would drop the slot of a removed source
                             fence(tx);
                             SourceStore.members(tx, slot)
-                                    .forEach(member -> Retention.lose(context, tx, member));
+                                    .forEach(member -> Retention.recordLostLog(context, tx, member));
                         }));
         Connector.Followable.Snapshot snapshot =
                 connector.snapshot(slot, plan.tables(), settings.tenant());

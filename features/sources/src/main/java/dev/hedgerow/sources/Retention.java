@@ -46,7 +46,7 @@ final class Retention {
     }
 
     /** The position from which a graph needs the log until its {@link Continuity} is proven. */
-    static long unproven(Checkpoint checkpoint) {
+    static long proofStart(Checkpoint checkpoint) {
         return checkpoint.witness().map(Witness::commit).orElse(checkpoint.position());
     }
 
@@ -66,9 +66,9 @@ final class Retention {
             Checkpoint checkpoint = each.getValue();
             Consumer<Transaction> loss;
             if (extent.isEmpty() || extent.get().oldest() > checkpoint.position()) {
-                loss = tx -> lose(context, tx, graph);
+                loss = tx -> recordLostLog(context, tx, graph);
             } else if (extent.get().head() < checkpoint.position()) {
-                loss = tx -> SourceStore.diverge(tx, graph, context.now());
+                loss = tx -> SourceStore.recordDivergence(tx, graph, context.now());
             } else if ((isFailing || !subscribers.containsKey(graph))
                     && isTooLong(extent.get(), checkpoint)) {
                 loss =
@@ -91,7 +91,7 @@ final class Retention {
     }
 
     private boolean isTooLong(ChangeLog.Extent extent, Checkpoint checkpoint) {
-        long needed = extent.head() - Math.max(extent.oldest(), unproven(checkpoint));
+        long needed = extent.head() - Math.max(extent.oldest(), proofStart(checkpoint));
         return Math.min(needed, extent.retainedBytes()) > context.logBytesMax();
     }
 
@@ -99,7 +99,7 @@ final class Retention {
      * The database has discarded the log of a graph. If that happens after every snapshot, before
      * the graph has caught up, further snapshots would only load the database.
      */
-    static void lose(SourceContext context, Transaction tx, String graph) {
+    static void recordLostLog(SourceContext context, Transaction tx, String graph) {
         Checkpoint before = SourceStore.require(SourceStore.CHECKPOINT, tx, graph);
         if (before.position() == 0) {
             return;
@@ -134,7 +134,7 @@ final class Retention {
                                     Subscriber subscriber = subscribers.get(each.getKey());
                                     return subscriber != null && subscriber.isProven()
                                             ? each.getValue().position()
-                                            : unproven(each.getValue());
+                                            : proofStart(each.getValue());
                                 }))
                 .min()
                 .orElseThrow();

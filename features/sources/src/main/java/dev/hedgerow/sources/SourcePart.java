@@ -59,7 +59,7 @@ record SourcePart(Core core) implements GraphPart, GraphPart.State, GraphPart.Ne
     @Override
     public void deleted(Transaction tx, GraphId graph) {
         if (SourceStore.SETTINGS.find(tx, graph.value()).isPresent()) {
-            SourceStore.lose(
+            SourceStore.recordLostSource(
                     tx, graph.value(), graph.value(), Optional.of("deleted"), core.store().time());
         }
         var _ = SourceStore.remove(tx, graph);
@@ -74,7 +74,7 @@ record SourcePart(Core core) implements GraphPart, GraphPart.State, GraphPart.Ne
         String id = graph.id().value();
         String next = successor.value();
         Instant now = core.store().time();
-        SourceStore.lose(tx, id, next, Optional.of("restored"), now);
+        SourceStore.recordLostSource(tx, id, next, Optional.of("restored"), now);
         Settings settings = SourceStore.SETTINGS.find(tx, id).orElse(null);
         if (settings == null) {
             return List.of();

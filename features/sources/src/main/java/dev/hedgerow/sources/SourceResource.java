@@ -297,7 +297,7 @@ final class SourceResource {
                 once.of(new GraphId(id))
                         .execute(
                                 call,
-                                act(id, body, policy),
+                                requestIdentity(id, body, policy),
                                 tx -> {
                                     var _ =
                                             authorizer.graph(
@@ -325,7 +325,7 @@ final class SourceResource {
      * Identifies a request for its idempotency key. It uses the request alone, because the first
      * execution changes what a replacement keeps.
      */
-    private static String act(String id, Source.AddSource body, Policy policy) {
+    private static String requestIdentity(String id, Source.AddSource body, Policy policy) {
         Source.Upstream from = body.upstream();
         String request =
                 List.of(
@@ -537,7 +537,7 @@ final class SourceResource {
                                     if (SourceStore.lost(tx, id).isEmpty()) {
                                         var _ = SourceStore.require(SourceStore.SETTINGS, tx, id);
                                     }
-                                    SourceStore.lose(tx, id, id, Optional.empty(), context.now());
+                                    SourceStore.recordLostSource(tx, id, id, Optional.empty(), context.now());
                                     var _ =
                                             core.operations()
                                                     .cancelAll(

@@ -368,7 +368,7 @@ public final class SourceStore {
      *
      * @param event as in {@link Lost}
      */
-    static void lose(
+    static void recordLostSource(
             Transaction tx, String owner, String graph, Optional<String> event, Instant now) {
         Optional<Lost> earlier = LOST.find(tx, owner);
         Optional<Witness> witness =
@@ -478,7 +478,7 @@ public final class SourceStore {
     }
 
     /** Asks for a new snapshot, because the log does not provably continue the graph's history. */
-    static void diverge(Transaction tx, String graph, Instant now) {
+    static void recordDivergence(Transaction tx, String graph, Instant now) {
         Checkpoint before = require(CHECKPOINT, tx, graph);
         CHECKPOINT.put(
                 tx,

@@ -47,11 +47,11 @@ public final class Sources implements Feature {
                         context, core.branches(), reviews.reviews(), reviews.checks(), promotions);
         core.staleness().add(new SourceLag(core.store()));
         core.staleness().add(new LostSource());
-        core.staleness().awaitWith(new AwaitedPositions(context));
-        core.schemas().managed().declareWith(Sources::declared);
+        core.staleness().setPositions(new AwaitedPositions(context));
+        core.schemas().managed().setDeclaredSchemas(Sources::declared);
         core.branches().beforeProtectingMain(SourceContext::checkMayProtect);
         clones = new Clones(core, reviews, isManaged);
-        core.catalog().onSourceLag(new SourceViews(context)::behind);
+        core.catalog().setSourceLag(new SourceViews(context)::behind);
         var resource = new SourceResource(core, refresh);
         core.deploySourcesWith((caller, text, given, branch) ->
                 new SourceRollout(context, resource, caller, text, given, branch, workers > 1));

@@ -129,7 +129,7 @@ final class Subscriber {
     }
 
     /** Takes the verdict of {@link Continuity}. */
-    void decide(boolean continues) {
+    void setContinuity(boolean continues) {
         isProven = continues;
         hasDiverged = !continues;
     }
@@ -156,7 +156,7 @@ final class Subscriber {
     }
 
     /** Whether it must store a checkpoint at a position, even if no row has changed. */
-    boolean hasNews(long position, ChangeLog.Identity server) {
+    boolean needsCheckpoint(long position, ChangeLog.Identity server) {
         return isProven
                 && (position >= until
                         || (position >= head && checkpoint.backlog().isPresent())
@@ -165,10 +165,10 @@ final class Subscriber {
 
     void add(long commit, ChangeLog.Change change) {
         if (!tables.containsKey(change.table())) {
-            notice(commit, change.table(), true);
+            markQueriesStale(commit, change.table(), true);
             return;
         }
-        if (!isNews(commit)) {
+        if (!needsCommit(commit)) {
             return;
         }
         batchStart = Math.min(batchStart, commit);
@@ -178,7 +178,7 @@ final class Subscriber {
         batch.add(change);
     }
 
-    private boolean isNews(long commit) {
+    private boolean needsCommit(long commit) {
         return commit >= checkpoint.position() && commit < until;
     }
 
@@ -187,8 +187,8 @@ final class Subscriber {
      *
      * @param canBeOwn whether it can be a row of the graph's tenant
      */
-    void notice(long commit, String table, boolean canBeOwn) {
-        if (isNews(commit)) {
+    void markQueriesStale(long commit, String table, boolean canBeOwn) {
+        if (needsCommit(commit)) {
             for (TableMap query : mapping.queries()) {
                 if (query.reads().stream()
                         .anyMatch(each ->
@@ -201,20 +201,20 @@ final class Subscriber {
     }
 
     /** Handles a transaction for which the log does not say how it has changed a table. */
-    void lacksChanges(long commit, String table, String reason) {
+    void onUnknownChanges(long commit, String table, String reason) {
         if (tables.containsKey(table)) {
             invalidate(commit, table + " " + reason);
         } else {
-            notice(commit, table, true);
+            markQueriesStale(commit, table, true);
         }
     }
 
     /**
      * A row has come from another tenant, or has gone to one. The log does not repeat its children.
      */
-    void moved(long commit, String table) {
+    void onRowMoved(long commit, String table) {
         if (mapping.isParent(table)) {
-            invalidate(commit, NetChanges.moved(table));
+            invalidate(commit, NetChanges.movedRowReason(table));
         }
     }
 
@@ -286,7 +286,7 @@ final class Subscriber {
         context.write(tx -> {
             fence(tx);
             if (hasDiverged) {
-                SourceStore.diverge(tx, id, context.now());
+                SourceStore.recordDivergence(tx, id, context.now());
             } else {
                 SourceStore.loseLog(tx, id, invalid.orElseThrow(), context.now());
             }
@@ -309,7 +309,7 @@ final class Subscriber {
                 return List.of();
             }
             if (!mapping.queries().isEmpty()) {
-                net.changedTables().forEach(table -> notice(batchStart, table, true));
+                net.changedTables().forEach(table -> markQueriesStale(batchStart, table, true));
             }
             return net.rows();
         }
@@ -344,7 +344,7 @@ final class Subscriber {
         long position = Math.min(reached, until);
         if (isProven
                 && position >= checkpoint.position()
-                && (position > checkpoint.position() || hasNews(position, continuity.server()))) {
+                && (position > checkpoint.position() || needsCheckpoint(position, continuity.server()))) {
             checkpoint =
                     context.core()
                             .store()
@@ -358,7 +358,7 @@ final class Subscriber {
     }
 
     /** Stores the checkpoint for which a reader waits. */
-    void grant(long reached, Continuity continuity) {
+    void storeAwaitedCheckpoint(long reached, Continuity continuity) {
         checkpoint =
                 context.core()
                         .store()

@@ -38,7 +38,7 @@ final class ActiveCall {
     /**
      * Keeps only the first owner, the caller's account. The call is charged to its tenant later.
      */
-    void belongTo(String account) {
+    void setOwnerIfAbsent(String account) {
         if (owner == null) {
             owner = account;
         }
@@ -49,7 +49,7 @@ final class ActiveCall {
     }
 
     /** The whole body is read, so Jetty will not read before the call ends. */
-    void received() {
+    void markBodyReceived() {
         isReceived = true;
     }
 

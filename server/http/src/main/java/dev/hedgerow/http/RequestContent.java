@@ -54,7 +54,7 @@ final class RequestContent implements HttpCall.Content {
         this.active = active;
         this.clock = clock;
         if (!present()) {
-            active.received();
+            active.markBodyReceived();
         }
     }
 
@@ -67,7 +67,7 @@ final class RequestContent implements HttpCall.Content {
     @Override
     public void chargeTo(Quota quota, String owner) {
         reservation.join(quota, owner);
-        active.belongTo(owner);
+        active.setOwnerIfAbsent(owner);
     }
 
     @Override
@@ -117,7 +117,7 @@ final class RequestContent implements HttpCall.Content {
                 reservation.take(2L * part.length);
                 body.write(part);
             } while (part.length == size);
-            active.received();
+            active.markBodyReceived();
             return body.toByteArray();
         } catch (IOException e) {
             throw HedgerowException.causedBy(

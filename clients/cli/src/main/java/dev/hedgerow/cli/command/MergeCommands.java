@@ -137,7 +137,7 @@ public final class MergeCommands {
         changes.run();
         if (!preview.conflicts().isEmpty()) {
             Conflicts.table(preview.conflicts()).print(session.terminal(), "  ");
-            Conflicts.problems(session, preview.conflicts());
+            Conflicts.printProblems(session, preview.conflicts());
         }
         if (!preview.violations().isEmpty()) {
             session.print("The merge would be rejected:");

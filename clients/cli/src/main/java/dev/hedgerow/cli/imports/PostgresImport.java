@@ -54,7 +54,7 @@ record PostgresImport(Session session, String address, DatabaseOptions options) 
                                 .map(tree ->
                                         SourcePlan.complete(
                                                 database,
-                                                plain(Mappings.parse(tree)),
+                                                requireNoQueries(Mappings.parse(tree)),
                                                 Schemas.Expressions.NONE))
                                 .orElseGet(() -> SourcePlan.propose(database, options.tables))
                                 .orThrow();
@@ -114,7 +114,7 @@ record PostgresImport(Session session, String address, DatabaseOptions options) 
     }
 
     /** Rejects tables that need a query engine, which the command line does not have. */
-    private static List<TableMap> plain(List<TableMap> tables) {
+    private static List<TableMap> requireNoQueries(List<TableMap> tables) {
         var mapping = new MappedTables(tables);
         for (TableMap table : tables) {
             if (!table.computed().isEmpty() || mapping.extendedBy(table).isPresent()) {

@@ -267,7 +267,7 @@ final class ProposalText {
                     case UNCLEAR_DATE ->
                             column
                                     + " has dates that can begin with the day or the month; it stays a string without --date-order";
-                    case ODD_NUMBER, ODD_DATE -> odd(problem);
+                    case ODD_NUMBER, ODD_DATE -> oddValueAdvice(problem);
                     case NO_HEADER, UNCLEAR_HEADER, BAD_ROW, SEVERAL_LABELS, UNDIRECTED, MARKUP ->
                             ofReader(problem.kind(), rows, examples);
                     case UNCLEAR_NUMBER -> unclear(column, type, examples);
@@ -299,7 +299,7 @@ final class ProposalText {
         };
     }
 
-    private static String odd(RowProblem problem) {
+    private static String oddValueAdvice(RowProblem problem) {
         String value = problem.examples().getFirst();
         boolean isDate = problem.kind() == RowProblem.Kind.ODD_DATE;
         String column = problem.table().split(", ", 2)[0] + "." + problem.column();

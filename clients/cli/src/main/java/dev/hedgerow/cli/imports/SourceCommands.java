@@ -99,7 +99,7 @@ public final class SourceCommands implements PlainCommand.Group {
                                     .writerWithDefaultPrettyPrinter()
                                     .writeValueAsString(
                                             save.get().endsWith(SourceOptions.FILE)
-                                                    ? deployed(upstream, plan)
+                                                    ? sourceFile(upstream, plan)
                                                     : plan.mapping())
                             + "\n");
         }
@@ -118,7 +118,7 @@ public final class SourceCommands implements PlainCommand.Group {
     }
 
     /** The content of {@code source.json}, which {@code apply} reads from its directory. */
-    private static Map<String, Object> deployed(Source.Upstream upstream, Source.Plan plan) {
+    private static Map<String, Object> sourceFile(Source.Upstream upstream, Source.Plan plan) {
         var members = new LinkedHashMap<String, Object>();
         members.put("address", upstream.address());
         upstream.where().ifPresent(each -> members.put("tenantColumn", each.column()));
@@ -270,48 +270,48 @@ public final class SourceCommands implements PlainCommand.Group {
         var failures = new ArrayList<Violation>();
         List<Source.Removed> removed =
                 each(chosen(graph, "remove"), failures, source -> remove.apply(source.graph()));
-        return ended(session.answer(removed, all -> all.forEach(print)), failures);
+        return exitCodeOrThrow(session.answer(removed, all -> all.forEach(print)), failures);
     }
 
     @Command(name = "touch")
     int touch(@Parameters(paramLabel = "GRAPH") String graph) {
-        return steer(graph, "touch");
+        return runAction(graph, "touch");
     }
 
     @Command(name = "pause")
     int pause(@Parameters(paramLabel = "GRAPH") String graph) {
-        return steer(graph, "pause");
+        return runAction(graph, "pause");
     }
 
     @Command(name = "rebuild")
     int rebuild(@Parameters(paramLabel = "GRAPH") String graph) {
-        return steer(graph, "rebuild");
+        return runAction(graph, "rebuild");
     }
 
     @Command(name = "migrate")
     int migrate(@Parameters(paramLabel = "GRAPH") String graph) {
-        return steer(graph, "migrate");
+        return runAction(graph, "migrate");
     }
 
     @Command(name = "confirm")
     int confirm(@Parameters(paramLabel = "GRAPH") String graph) {
-        return steer(graph, "confirm");
+        return runAction(graph, "confirm");
     }
 
     @Command(name = "verify")
     int verify(@Parameters(paramLabel = "GRAPH") String graph) {
-        return steer(graph, "verify");
+        return runAction(graph, "verify");
     }
 
     @Command(name = "resume")
     int resume(
             @Parameters(paramLabel = "GRAPH") String graph,
             @Option(names = "--skip") boolean skip) {
-        return steer(graph, skip ? "skip" : "resume");
+        return runAction(graph, skip ? "skip" : "resume");
     }
 
     /** Runs an action on one source, or starts it on all matching ones before waiting for any. */
-    private int steer(String graph, String action) {
+    private int runAction(String graph, String action) {
         UnaryOperator<Source> end =
                 Set.of("touch", "pause").contains(action) ? source -> source : this::await;
         boolean verifies = action.equals("verify");
@@ -326,7 +326,7 @@ public final class SourceCommands implements PlainCommand.Group {
         List<Source> begun =
                 each(chosen(graph, action), failures, source -> change(source.graph(), action));
         List<Source> done = each(begun, failures, end);
-        return ended(
+        return exitCodeOrThrow(
                 session.answer(
                         done, verifies ? all -> all.forEach(this::printVerified) : this::print),
                 failures);
@@ -378,7 +378,7 @@ public final class SourceCommands implements PlainCommand.Group {
         return results;
     }
 
-    private static int ended(int code, List<Violation> failures) {
+    private static int exitCodeOrThrow(int code, List<Violation> failures) {
         if (!failures.isEmpty()) {
             throw HedgerowException.refused(
                     Failure.WRONG_STATE,

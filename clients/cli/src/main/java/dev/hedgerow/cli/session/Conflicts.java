@@ -37,7 +37,7 @@ public final class Conflicts {
         if (!session.json() && !refusal.conflicts().isEmpty()) {
             table(refusal.conflicts()).print(session.terminal(), "  ");
             if (withProblems) {
-                problems(session, refusal.conflicts());
+                printProblems(session, refusal.conflicts());
             }
             refusal.conflicts().stream()
                     .filter(each -> !List.of(DUPLICATE, COLLISION).contains(each.kind()))
@@ -77,7 +77,7 @@ public final class Conflicts {
     }
 
     /** Prints what the table lacks: why a whole row, or two equal values, conflict. */
-    public static void problems(Session session, List<History.Conflict> conflicts) {
+    public static void printProblems(Session session, List<History.Conflict> conflicts) {
         conflicts.stream()
                 .filter(each -> each.property().isEmpty() || hasEqualSides(each))
                 .limit(PROBLEMS_MAX)

@@ -110,8 +110,8 @@ public final class OpenTables implements Tables {
     @Override
     public Function<EntityKey, States> comparedWith(Tables other) {
         var before = (OpenTables) other;
-        var ofNodes = new TablePair(before, this, true);
-        var ofRelationships = new TablePair(before, this, false);
+        var ofNodes = new TableComparison(before, this, true);
+        var ofRelationships = new TableComparison(before, this, false);
         return key ->
                 key.type().equals(OpenRow.RETIRED)
                         ? WrittenEntities.retirement(id(key))

@@ -119,14 +119,14 @@ final class WrittenEntities {
         private final boolean ofNodes;
         private final OpenTable old;
         private final OpenTable now;
-        private final TablePair pair;
+        private final TableComparison comparison;
 
         Difference(OpenTables before, OpenTables after, boolean ofNodes) {
             this.after = after;
             this.ofNodes = ofNodes;
             old = before.table(ofNodes);
             now = after.table(ofNodes);
-            pair = new TablePair(before, after, ofNodes);
+            comparison = new TableComparison(before, after, ofNodes);
         }
 
         @Override
@@ -149,7 +149,7 @@ final class WrittenEntities {
             if (!now.exists(row) && (!old.exists(row) || now.find(now.id(row), hasKey) >= 0)) {
                 return null;
             }
-            return pair.states(old.exists(row) ? row : old.find(now.id(row), hasKey), row);
+            return comparison.states(old.exists(row) ? row : old.find(now.id(row), hasKey), row);
         }
     }
 }

@@ -137,7 +137,7 @@ public final class CountedWriter implements GraphWriter {
     }
 
     /** Adds the assignments of a query that uses this writer. */
-    public void assigns(Assignments more) {
+    public void addAssignments(Assignments more) {
         assignments = assignments.and(more);
     }
 

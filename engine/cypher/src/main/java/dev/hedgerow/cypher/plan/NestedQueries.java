@@ -91,7 +91,7 @@ public final class NestedQueries implements NestedQuery.Factory {
                         planned.layout());
         if (plan.isUpdate() && writer != null) {
             execution.writeFor(writer);
-            writer.assigns(
+            writer.addAssignments(
                     Entities.anyIn(text.parameters(), _ -> true)
                             ? prepared.fromEntities()
                             : prepared.assignments());

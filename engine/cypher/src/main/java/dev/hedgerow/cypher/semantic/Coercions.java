@@ -93,7 +93,7 @@ public final class Coercions {
     }
 
     /** Notes a chain of comparisons, IN, or CASE with a subject. */
-    void compared(Expression node, Variables variables) {
+    void noteComparison(Expression node, Variables variables) {
         List<Shape> operands =
                 (schema.isEmpty() ? List.<Expression>of() : operands(node))
                         .stream().map(each -> shapes.of(each, variables)).toList();
@@ -140,7 +140,7 @@ public final class Coercions {
     }
 
     /** Notes the properties of a pattern. */
-    void matched(Shape.Entity entity, MapLiteral properties, boolean merges, Variables variables) {
+    void notePattern(Shape.Entity entity, MapLiteral properties, boolean merges, Variables variables) {
         var all = new ArrayList<Optional<Coercion>>();
         properties
                 .entries()
@@ -173,7 +173,7 @@ public final class Coercions {
      * Notes an ORDER BY or WHERE of a projection. A part that repeats a column is not analysed, so
      * it gets the column's conversions, and stays equal to it.
      */
-    void repeats(Expression expression) {
+    void noteRepeatedColumns(Expression expression) {
         if (!isEmpty) {
             var _ =
                     QueryTree.replace(
@@ -187,7 +187,7 @@ public final class Coercions {
     }
 
     /** Notes a call, which can be a literal with more digits than a float has. */
-    void called(FunctionCall call) {
+    void noteCall(FunctionCall call) {
         isEmpty &= digits(call, vocabulary).isEmpty();
     }
 

@@ -145,9 +145,9 @@ final class ExpressionAnalyzer {
             case Subquery subquery -> subquery(subquery, variables, condition);
         }
         if (expression instanceof FunctionCall call) {
-            schema.coercions().called(call);
+            schema.coercions().noteCall(call);
         } else if (expression != null && !(expression instanceof MapLiteral)) {
-            schema.coercions().compared(expression, variables);
+            schema.coercions().noteComparison(expression, variables);
         }
     }
 

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FlowAnalysis {
     /** These functions read no property of the entities that they get, and return none of them. */
-    private static final Set<String> OF_IDENTITY =
+    private static final Set<String> IDENTITY_FUNCTIONS =
             Set.of(
                     "id",
                     "elementid",
@@ -45,18 +45,18 @@ public final class FlowAnalysis {
                     "keys");
 
     /** These functions read no property, and can return the entities that they get. */
-    private static final Set<String> PASSING =
+    private static final Set<String> PASS_THROUGH_FUNCTIONS =
             Set.of("collect", "coalesce", "head", "last", "tail", "reverse");
 
-    private static final Set<String> NAVIGATING =
+    private static final Set<String> NAVIGATION_FUNCTIONS =
             Set.of("startnode", "endnode", "nodes", "relationships");
 
     /** The functions and procedures that run Cypher in a string. */
-    private static final List<String> NESTING =
+    private static final List<String> NESTED_QUERY_PREFIXES =
             List.of("apoc.cypher.", "apoc.do.", "apoc.when", "apoc.case");
 
     /** The procedures that write their arguments to properties which the text need not name. */
-    private static final List<String> ASSIGNING =
+    private static final List<String> ASSIGNMENT_PREFIXES =
             List.of("apoc.create.set", "apoc.merge.", "apoc.cypher.", "apoc.do.", "apoc.periodic.");
 
     /** A property of an entity with one of some labels or types; of any entity if there is none. */
@@ -300,14 +300,14 @@ public final class FlowAnalysis {
 
     private Taint result(Clause.CallProcedure call) {
         Taint arguments = call.arguments() == null ? parameters : of(call.arguments());
-        if (ASSIGNING.stream().anyMatch(call.name()::startsWith)) {
+        if (ASSIGNMENT_PREFIXES.stream().anyMatch(call.name()::startsWith)) {
             assign(Taint.ENTITY, ANY, arguments);
         }
         if (call.name().equals(CsvProcedure.NAME) || call.name().startsWith("apoc.load.")) {
             return arguments;
         }
         return arguments.and(
-                NESTING.stream().anyMatch(call.name()::startsWith) ? Taint.UNKNOWN : Taint.ENTITY);
+                NESTED_QUERY_PREFIXES.stream().anyMatch(call.name()::startsWith) ? Taint.UNKNOWN : Taint.ENTITY);
     }
 
     private Taint of(List<Expression> expressions) {
@@ -380,16 +380,16 @@ public final class FlowAnalysis {
 
     private Taint result(Expression.FunctionCall call) {
         Taint arguments = of(call.arguments());
-        if (NESTING.stream().anyMatch(call.name()::startsWith)) {
+        if (NESTED_QUERY_PREFIXES.stream().anyMatch(call.name()::startsWith)) {
             return Taint.UNKNOWN;
         }
-        if (OF_IDENTITY.contains(call.name())) {
+        if (IDENTITY_FUNCTIONS.contains(call.name())) {
             return arguments.withoutEntities();
         }
-        if (NAVIGATING.contains(call.name()) || call.name().startsWith("gds.util.asnode")) {
+        if (NAVIGATION_FUNCTIONS.contains(call.name()) || call.name().startsWith("gds.util.asnode")) {
             return arguments.and(Taint.ENTITY);
         }
-        return PASSING.contains(call.name())
+        return PASS_THROUGH_FUNCTIONS.contains(call.name())
                 ? arguments
                 : arguments.member(ANY).and(arguments).inMap();
     }

@@ -201,10 +201,10 @@ final class PatternAnalyzer {
             if (merge) {
                 pattern.nodes()
                         .forEach(each ->
-                                schema.merged(each.variable(), each.properties(), variables));
+                                schema.noteMerge(each.variable(), each.properties(), variables));
                 pattern.relationships()
                         .forEach(each ->
-                                schema.merged(each.variable(), each.properties(), variables));
+                                schema.noteMerge(each.variable(), each.properties(), variables));
             }
             if (pattern.path() != null) {
                 variables.declare(pattern.path(), StaticType.PATH, pattern.position());

@@ -188,7 +188,7 @@ final class SchemaCheck {
         Shape shape = known.shape(variable);
         if ((shape instanceof Shape.ListOf ? shape.element() : shape) instanceof Entity entity
                 && properties instanceof Expression.MapLiteral map) {
-            coercions.matched(entity, map, false, known);
+            coercions.notePattern(entity, map, false, known);
             map.entries()
                     .forEach((name, value) -> {
                         property(entity, name, at);
@@ -201,10 +201,10 @@ final class SchemaCheck {
     }
 
     /** Notes the properties that a {@code MERGE} searches for. */
-    void merged(String variable, @Nullable Expression properties, Variables known) {
+    void noteMerge(String variable, @Nullable Expression properties, Variables known) {
         if (known.shape(variable) instanceof Entity entity
                 && properties instanceof Expression.MapLiteral map) {
-            coercions.matched(entity, map, true, known);
+            coercions.notePattern(entity, map, true, known);
         }
     }
 

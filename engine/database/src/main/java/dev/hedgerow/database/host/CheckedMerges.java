@@ -69,10 +69,10 @@ public final class CheckedMerges {
     }
 
     /** Ends a transaction that would commit something that was not checked. */
-    private static final class Unchecked extends RuntimeException {
+    private static final class UncheckedCommit extends RuntimeException {
         private static final long serialVersionUID = 1;
 
-        Unchecked() {
+        UncheckedCommit() {
             super("unchecked", null, false, false);
         }
     }
@@ -122,7 +122,7 @@ public final class CheckedMerges {
         if (!hasChecks(graph, into) && new CarriedMigrations(graph, request).isEmpty()) {
             try {
                 return commit.apply(tx -> requireNoChecks(tx, graph, into), request);
-            } catch (Unchecked _) {
+            } catch (UncheckedCommit _) {
                 // The branch has got its first check meanwhile, so the checked path below is taken.
             }
         }
@@ -158,7 +158,7 @@ public final class CheckedMerges {
         if (!hasChecks(graph, into)) {
             try {
                 return commit.apply(tx -> requireNoChecks(tx, graph, into), revert);
-            } catch (Unchecked _) {
+            } catch (UncheckedCommit _) {
                 // The branch has got its first check meanwhile, so the checked path below is taken.
             }
         }
@@ -241,7 +241,7 @@ public final class CheckedMerges {
     private static void requireNoChecks(Transaction tx, Graph graph, String branch) {
         graph.excludeChangesOfQueries(tx, branch);
         if (hasChecks(graph, branch)) {
-            throw new Unchecked();
+            throw new UncheckedCommit();
         }
     }
 
@@ -265,7 +265,7 @@ public final class CheckedMerges {
                 tx -> {
                     // An address such as fix~1 can name another commit by now.
                     if (isPick && !graph.sourceCommit(request).equals(checked.from())) {
-                        throw new Unchecked();
+                        throw new UncheckedCommit();
                     }
                     override.accept(tx);
                 };
@@ -278,7 +278,7 @@ public final class CheckedMerges {
                     .filter(outcome ->
                             !(outcome instanceof MergeOutcome.HeadMoved moved)
                                     || (isPick && !moved.branch().equals(request.into())));
-        } catch (Unchecked _) {
+        } catch (UncheckedCommit _) {
             return Optional.empty();
         }
     }

@@ -296,12 +296,12 @@ public final class Erase implements OperationType<Erase.Request> {
             throw HedgerowException.of(
                     Failure.CONFIRMATION_REQUIRED,
                     "Nothing was erased, because "
-                            + stillThere(restorable.getLast())
+                            + purgeAdvice(restorable.getLast())
                             + ", and erase again");
         }
     }
 
-    private static String stillThere(GraphId replaced) {
+    private static String purgeAdvice(GraphId replaced) {
         return "%s, which a restore has replaced, can be undeleted: take what you need from it, run %s"
                 .formatted(
                         replaced, ShellWords.cited("hedgerow graph delete", replaced, "--purge"));
@@ -320,7 +320,7 @@ public final class Erase implements OperationType<Erase.Request> {
                                 .map(each ->
                                         new Copy(
                                                 "replaced graph",
-                                                "not searched: " + stillThere(each)))
+                                                "not searched: " + purgeAdvice(each)))
                                 .toList()));
     }
 

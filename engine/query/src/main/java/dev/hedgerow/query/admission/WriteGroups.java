@@ -41,11 +41,11 @@ public final class WriteGroups {
 
     /** Has an entry only while a statement of the branch has its turn. */
     @GuardedBy("lock")
-    private final Map<Branch, Line> lines = new HashMap<>();
+    private final Map<Branch, BranchQueue> queues = new HashMap<>();
 
     /** Guarded by {@link WriteGroups#lock}. */
-    private static final class Line {
-        private final Deque<Seat> waiting = new ArrayDeque<>();
+    private static final class BranchQueue {
+        private final Deque<Participant> waiting = new ArrayDeque<>();
 
         /**
          * The submissions that are held back. Empty unless a statement waits, which runs them if
@@ -53,7 +53,7 @@ public final class WriteGroups {
          */
         private List<Runnable> held = new ArrayList<>();
 
-        private @Nullable Seat running;
+        private @Nullable Participant running;
         private long runningSince;
 
         /** How many of those that wait belong to the group of the running statement. */
@@ -76,121 +76,121 @@ public final class WriteGroups {
     }
 
     /** A statement that belongs to no group. */
-    public Seat alone(Branch branch) {
-        return new Seat(branch);
+    public Participant alone(Branch branch) {
+        return new Participant(branch);
     }
 
     /**
      * Waits for the turn of a statement. It goes on alone if the wait is cancelled, reaches its
      * deadline, or is for a slow statement.
      */
-    public Seat join(Branch branch, WaitLimit limit) {
-        var seat = new Seat(branch);
+    public Participant join(Branch branch, WaitLimit limit) {
+        var participant = new Participant(branch);
         if (!isEnabled.getAsBoolean()) {
-            return seat;
+            return participant;
         }
         List<Runnable> submissions = List.of();
         lock.lock();
         try {
-            Line line = lines.get(branch);
-            if (line == null) {
-                line = new Line();
-                lines.put(branch, line);
-                begin(line, seat);
+            BranchQueue queue = queues.get(branch);
+            if (queue == null) {
+                queue = new BranchQueue();
+                queues.put(branch, queue);
+                begin(queue, participant);
             } else {
-                submissions = await(line, seat, limit);
+                submissions = await(queue, participant, limit);
             }
         } finally {
             lock.unlock();
         }
         submissions.forEach(Runnable::run);
-        return seat;
+        return participant;
     }
 
     /**
      * Waits in the queue. Returns held submissions that the caller must run, as nobody else will.
      */
     @GuardedBy("lock")
-    private List<Runnable> await(Line line, Seat seat, WaitLimit limit) {
-        seat.isShared = true;
-        seat.isWaiting = true;
-        line.waiting.addLast(seat);
+    private List<Runnable> await(BranchQueue queue, Participant participant, WaitLimit limit) {
+        participant.isShared = true;
+        participant.isWaiting = true;
+        queue.waiting.addLast(participant);
         while (true) {
             try {
-                var _ = clock.await(lock, seat.called, TURN_MAX);
+                var _ = clock.await(lock, participant.woken, TURN_MAX);
             } catch (RuntimeException | Error e) {
-                dissolve(line, seat.branch).forEach(Runnable::run);
+                dissolve(queue, participant.branch).forEach(Runnable::run);
                 throw e;
             }
-            if (!seat.isWaiting) {
+            if (!participant.isWaiting) {
                 return List.of();
             }
-            if (clock.nanos() - line.runningSince >= TURN_MAX.toNanos()) {
-                return dissolve(line, seat.branch);
+            if (clock.nanos() - queue.runningSince >= TURN_MAX.toNanos()) {
+                return dissolve(queue, participant.branch);
             }
             if (limit.cancelled().getAsBoolean() || limit.deadline().passed(clock)) {
-                seat.isWaiting = false;
-                line.waiting.remove(seat);
-                return line.takeHeld();
+                participant.isWaiting = false;
+                queue.waiting.remove(participant);
+                return queue.takeHeld();
             }
         }
     }
 
     /** Lets all waiting statements continue without a group, and returns the held submissions. */
     @GuardedBy("lock")
-    private List<Runnable> dissolve(Line line, Branch branch) {
-        lines.remove(branch, line);
-        line.waiting.forEach(Seat::call);
-        line.waiting.clear();
-        return line.takeHeld();
+    private List<Runnable> dissolve(BranchQueue queue, Branch branch) {
+        queues.remove(branch, queue);
+        queue.waiting.forEach(Participant::wake);
+        queue.waiting.clear();
+        return queue.takeHeld();
     }
 
     @GuardedBy("lock")
-    private void begin(Line line, Seat seat) {
-        line.running = seat;
-        line.runningSince = clock.nanos();
-        seat.hasTurn = true;
-        seat.call();
+    private void begin(BranchQueue queue, Participant participant) {
+        queue.running = participant;
+        queue.runningSince = clock.nanos();
+        participant.hasTurn = true;
+        participant.wake();
     }
 
     /** Ends the turn of the running statement, and returns the submissions that are due. */
     @GuardedBy("lock")
-    private List<Runnable> pass(Line line, Branch branch) {
-        Seat next = line.waiting.peekFirst();
+    private List<Runnable> passTurn(BranchQueue queue, Branch branch) {
+        Participant next = queue.waiting.peekFirst();
         if (next == null) {
-            return dissolve(line, branch);
+            return dissolve(queue, branch);
         }
-        boolean isGroupOver = line.members == 0;
-        line.members = (isGroupOver ? Math.min(GROUP_MAX, line.waiting.size()) : line.members) - 1;
-        begin(line, line.waiting.removeFirst());
-        return isGroupOver || line.waiting.isEmpty() ? line.takeHeld() : List.of();
+        boolean isGroupOver = queue.members == 0;
+        queue.members = (isGroupOver ? Math.min(GROUP_MAX, queue.waiting.size()) : queue.members) - 1;
+        begin(queue, queue.waiting.removeFirst());
+        return isGroupOver || queue.waiting.isEmpty() ? queue.takeHeld() : List.of();
     }
 
     /** The statements that wait for their turn. */
     int waiting() {
         lock.lock();
         try {
-            return lines.values().stream().mapToInt(line -> line.waiting.size()).sum();
+            return queues.values().stream().mapToInt(queue -> queue.waiting.size()).sum();
         } finally {
             lock.unlock();
         }
     }
 
     /** One statement's part in a group. Only its own thread calls it. */
-    public final class Seat implements AutoCloseable {
+    public final class Participant implements AutoCloseable {
         private final Branch branch;
-        private final Condition called = lock.newCondition();
+        private final Condition woken = lock.newCondition();
         private boolean isWaiting;
         private boolean hasTurn;
         private boolean isShared;
 
-        private Seat(Branch branch) {
+        private Participant(Branch branch) {
             this.branch = branch;
         }
 
-        private void call() {
+        private void wake() {
             isWaiting = false;
-            called.signal();
+            woken.signal();
         }
 
         /** Whether it has waited for other statements, whose commits can then precede its own. */
@@ -220,10 +220,10 @@ public final class WriteGroups {
                 hasTurn = false;
                 lock.lock();
                 try {
-                    Line line = lines.get(branch);
-                    if (line != null && equals(line.running)) {
-                        line.held.addAll(own);
-                        due = pass(line, branch);
+                    BranchQueue queue = queues.get(branch);
+                    if (queue != null && equals(queue.running)) {
+                        queue.held.addAll(own);
+                        due = passTurn(queue, branch);
                     }
                 } finally {
                     lock.unlock();

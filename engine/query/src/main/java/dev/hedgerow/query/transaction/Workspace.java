@@ -111,7 +111,7 @@ public final class Workspace implements AutoCloseable {
     private boolean wasRejected;
 
     /** The place of an auto-commit statement in a group, which only its first attempt uses. */
-    private WriteGroups.Seat seat;
+    private WriteGroups.Participant participant;
 
     /** Only the first execution of an auto-commit statement may become a batch. */
     private boolean mayBatch;
@@ -156,7 +156,7 @@ public final class Workspace implements AutoCloseable {
         this.claims = graph.uniqueClaims();
         this.memory = shared.scheduler().lease(job);
         this.holder = job.holder();
-        this.seat = shared.groups().alone(this.branch);
+        this.participant = shared.groups().alone(this.branch);
         this.locks = shared.locks().open(this.branch, job);
     }
 
@@ -358,8 +358,8 @@ public final class Workspace implements AutoCloseable {
     }
 
     /** Corrects the assignments of the last statement by what its client had seen. */
-    public void observed(Assignments overwritten) {
-        lastAssignments = lastAssignments.observed(overwritten);
+    public void correctAssignments(Assignments overwritten) {
+        lastAssignments = lastAssignments.correctedBy(overwritten);
     }
 
     /** Returns the memory of a result that the client has read. */
@@ -385,7 +385,7 @@ public final class Workspace implements AutoCloseable {
             if (!locks.tryLock(requests)) {
                 // End the turn first: the lock's holder can be in this group, and its commit waits
                 // for that.
-                seat.close();
+                participant.close();
                 if (!mayWait) {
                     deferredLocks = requests;
                     return Optional.empty();
@@ -460,12 +460,12 @@ public final class Workspace implements AutoCloseable {
             boolean isSmall) {
         mayBatch = true;
         if (isSmall) {
-            seat = shared.groups().join(branch, limit);
+            participant = shared.groups().join(branch, limit);
         }
         try {
             return runWithRetries(execution, signature, limit);
         } finally {
-            seat.close();
+            participant.close();
         }
     }
 
@@ -637,7 +637,7 @@ public final class Workspace implements AutoCloseable {
             claims.requireStillFree(branch.name());
         }
         Committed committed = outcome.orThrow();
-        if (!seat.isShared()) {
+        if (!participant.isShared()) {
             shared.versions().adopt(graph, branch.name(), current(), committed);
         }
         locks.unlock(
@@ -649,12 +649,12 @@ public final class Workspace implements AutoCloseable {
 
     private WriteOutcome commitInGroup(CommitPolicy policy, Statement.Write write) {
         if (write.changes().size() > WriteGroups.ROWS_MAX) {
-            seat.close();
+            participant.close();
         }
         try {
-            return graph.commit(policy, write, seat::submit);
+            return graph.commit(policy, write, participant::submit);
         } finally {
-            seat.close();
+            participant.close();
         }
     }
 

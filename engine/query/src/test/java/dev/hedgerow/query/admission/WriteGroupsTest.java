@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.GraphId;
-import dev.hedgerow.query.admission.WriteGroups.Seat;
+import dev.hedgerow.query.admission.WriteGroups.Participant;
 import dev.hedgerow.query.admission.WriteTurns.Branch;
 import dev.hedgerow.query.admission.WriteTurns.WaitLimit;
 import java.time.Duration;
@@ -67,46 +67,46 @@ final class WriteGroupsTest {
     }
 
     /** Returns when the statement waits. */
-    private Future<Seat> queued(WaitLimit limit) {
+    private Future<Participant> queued(WaitLimit limit) {
         int before = groups.waiting();
-        Future<Seat> seat = threads.submit(() -> groups.join(MAIN, limit));
+        Future<Participant> participant = threads.submit(() -> groups.join(MAIN, limit));
         while (groups.waiting() == before) {
-            assertThat(seat).isNotDone();
+            assertThat(participant).isNotDone();
             system.sleep(Duration.ofNanos(100_000));
         }
-        return seat;
+        return participant;
     }
 
-    private List<Future<Seat>> queued(int statements) {
+    private List<Future<Participant>> queued(int statements) {
         return Stream.generate(() -> queued(patient))
                 .limit(statements)
                 .collect(Collectors.toCollection(ArrayList::new));
     }
 
-    private void submit(Seat seat, int number) {
-        seat.submit(() -> submitted.add(number));
+    private void submit(Participant participant, int number) {
+        participant.submit(() -> submitted.add(number));
     }
 
     @Test
     void statementWithoutCompanyNeverWaits() {
-        Seat other = groups.join(new Branch(MAIN.graph(), "other"), patient);
+        Participant other = groups.join(new Branch(MAIN.graph(), "other"), patient);
         for (int number = 0; number < 3; number++) {
-            Seat seat = groups.join(MAIN, patient);
-            submit(seat, number);
+            Participant participant = groups.join(MAIN, patient);
+            submit(participant, number);
 
             assertThat(submitted).hasSize(number + 1);
-            assertThat(seat.isShared()).isFalse();
+            assertThat(participant.isShared()).isFalse();
         }
         other.close();
     }
 
     @Test
     void thoseWhoWaitRunInOrderAndAreSubmittedTogether() throws Exception {
-        Seat first = groups.join(MAIN, patient);
-        List<Future<Seat>> group = queued(3);
+        Participant first = groups.join(MAIN, patient);
+        List<Future<Participant>> group = queued(3);
         submit(first, 0);
         assertThat(submitted).containsExactly(0);
-        List<Future<Seat>> later = queued(1);
+        List<Future<Participant>> later = queued(1);
 
         submit(group.get(0).get(), 1);
         assertThat(group.get(2)).isNotDone();
@@ -120,8 +120,8 @@ final class WriteGroupsTest {
 
     @Test
     void groupHasALimit() throws Exception {
-        Seat first = groups.join(MAIN, patient);
-        List<Future<Seat>> all = queued(WriteGroups.GROUP_MAX + 5);
+        Participant first = groups.join(MAIN, patient);
+        List<Future<Participant>> all = queued(WriteGroups.GROUP_MAX + 5);
         first.close();
 
         for (int number = 0; number < WriteGroups.GROUP_MAX; number++) {
@@ -134,8 +134,8 @@ final class WriteGroupsTest {
 
     @Test
     void nothingIsHeldBackForALastStatementThatNobodyWatches() throws Exception {
-        Seat first = groups.join(MAIN, patient);
-        List<Future<Seat>> group = queued(2);
+        Participant first = groups.join(MAIN, patient);
+        List<Future<Participant>> group = queued(2);
         first.close();
 
         submit(group.getFirst().get(), 1);
@@ -145,18 +145,18 @@ final class WriteGroupsTest {
 
     @Test
     void slowStatementHoldsUpNeitherTheSubmissionsNorTheQueue() throws Exception {
-        Seat first = groups.join(MAIN, patient);
-        List<Future<Seat>> group = queued(4);
+        Participant first = groups.join(MAIN, patient);
+        List<Future<Participant>> group = queued(4);
         first.close();
         submit(group.get(0).get(), 0);
-        Seat slow = group.get(1).get();
+        Participant slow = group.get(1).get();
 
         nanos.addAndGet(WriteGroups.TURN_MAX.toNanos());
-        List<Seat> others = List.of(group.get(2).get(), group.get(3).get());
+        List<Participant> others = List.of(group.get(2).get(), group.get(3).get());
         assertThat(submitted).containsExactly(0);
 
-        Seat newcomer = groups.join(MAIN, patient);
-        Future<Seat> behind = queued(patient);
+        Participant newcomer = groups.join(MAIN, patient);
+        Future<Participant> behind = queued(patient);
         submit(others.getLast(), 3);
         submit(slow, 1);
         assertThat(submitted).containsExactly(0, 3, 1);
@@ -168,9 +168,9 @@ final class WriteGroupsTest {
     @Test
     void cancelledWaiterLeavesNoSubmissionBehind() throws Exception {
         var isCancelled = new AtomicBoolean();
-        Seat first = groups.join(MAIN, patient);
-        List<Future<Seat>> group = queued(2);
-        Future<Seat> last = queued(new WaitLimit(patient.deadline(), isCancelled::get));
+        Participant first = groups.join(MAIN, patient);
+        List<Future<Participant>> group = queued(2);
+        Future<Participant> last = queued(new WaitLimit(patient.deadline(), isCancelled::get));
         first.close();
         submit(group.getFirst().get(), 0);
         assertThat(submitted).isEmpty();
@@ -185,7 +185,7 @@ final class WriteGroupsTest {
     @Test
     void disabledGroupsLetAllRunAtOnce() {
         var disabled = new WriteGroups(clock, () -> false);
-        Seat first = disabled.join(MAIN, patient);
+        Participant first = disabled.join(MAIN, patient);
 
         submit(disabled.join(MAIN, patient), 1);
 

@@ -368,7 +368,7 @@ public final class Authorizer {
         check(principal, needed, what);
         Optional<CatalogEntry> found = graphs.resolve(principal.tenant(), nameOrId);
         if (found.isPresent()) {
-            return counted(
+            return countAccess(
                     principal, needed, allowed(principal, needed, what, nameOrId, found.get()));
         }
         // No graph was found. The lookup in a snapshot throws the error that says why.
@@ -380,10 +380,10 @@ public final class Authorizer {
     /** {@link #graph(Principal, Privilege, String, String)} at the reader's timestamp. */
     public CatalogEntry graph(
             Reader reader, Principal principal, Privilege needed, String what, String nameOrId) {
-        return counted(principal, needed, uncounted(reader, principal, needed, what, nameOrId));
+        return countAccess(principal, needed, uncounted(reader, principal, needed, what, nameOrId));
     }
 
-    private CatalogEntry counted(Principal principal, Privilege needed, CatalogEntry entry) {
+    private CatalogEntry countAccess(Principal principal, Privilege needed, CatalogEntry entry) {
         UsageCounters.current().ifPresent(meter -> meter.attribute(entry.id()));
         if (needed == Privilege.READ) {
             audit.countRead(principal, entry.name());

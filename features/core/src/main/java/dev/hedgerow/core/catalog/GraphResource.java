@@ -521,7 +521,7 @@ public final class GraphResource {
     }
 
     /** Sets the function that tells since when and why a graph is behind its source. */
-    public void onSourceLag(BiFunction<Reader, CatalogEntry, Optional<Source.Period>> lag) {
+    public void setSourceLag(BiFunction<Reader, CatalogEntry, Optional<Source.Period>> lag) {
         sourceLag = lag;
     }
 

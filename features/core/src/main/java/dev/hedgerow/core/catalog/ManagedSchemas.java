@@ -23,7 +23,7 @@ public final class ManagedSchemas {
     }
 
     /** Sets what the source of a graph has declared on main, before the server serves. */
-    public void declareWith(BiFunction<Reader, GraphId, Optional<Schema>> ofSource) {
+    public void setDeclaredSchemas(BiFunction<Reader, GraphId, Optional<Schema>> ofSource) {
         declared = ofSource;
     }
 

@@ -146,7 +146,7 @@ public final class Staleness {
     }
 
     /** Sets the implementation of {@link Positions}. Called before the server accepts requests. */
-    public void awaitWith(Positions waiter) {
+    public void setPositions(Positions waiter) {
         positions = Optional.of(waiter);
     }
 

@@ -215,7 +215,7 @@ public final class LoadResource {
                     adopted,
                     principal.actor());
         }
-        return warmed(open, load, committed);
+        return warmAndReport(open, load, committed);
     }
 
     private List<RowSource> zoned(
@@ -256,10 +256,10 @@ public final class LoadResource {
                         load,
                         (policy, request) ->
                                 open.load(policy.computing(computed), request).orThrow());
-        return warmed(open, load, committed);
+        return warmAndReport(open, load, committed);
     }
 
-    private WriteResult warmed(Graph open, Load load, WriteOutcome.Committed committed) {
+    private WriteResult warmAndReport(Graph open, Load load, WriteOutcome.Committed committed) {
         Optional<String> warning =
                 engine.queries()
                         .warmAfterLoad(

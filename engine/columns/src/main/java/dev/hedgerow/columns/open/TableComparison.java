@@ -9,7 +9,7 @@ import java.util.Map;
  * Compares rows in two versions of the node table, or of the relationship table. Confined to one
  * thread.
  */
-final class TablePair {
+final class TableComparison {
     private final boolean ofNodes;
     private final OpenTable old;
     private final OpenTable now;
@@ -17,7 +17,7 @@ final class TablePair {
     private final OpenTable.Identities newIdentities;
     private final ChangedProperties properties;
 
-    TablePair(OpenTables before, OpenTables after, boolean ofNodes) {
+    TableComparison(OpenTables before, OpenTables after, boolean ofNodes) {
         this.ofNodes = ofNodes;
         old = before.table(ofNodes);
         now = after.table(ofNodes);
