@@ -30,7 +30,7 @@ public final class SameValue {
      * Whether a decimal is the printed form of a float, in its shortest form or with more of its
      * digits, as C's {@code %.17g} writes it. Reading any other as a float loses digits.
      */
-    public static boolean isFloat(BigDecimal number) {
+    public static boolean isPrintedFloat(BigDecimal number) {
         double nearest = number.doubleValue();
         return Double.isFinite(nearest)
                 && (BigDecimal.valueOf(nearest).compareTo(number) == 0

@@ -45,7 +45,8 @@ public final class QueryRows implements AutoCloseable {
      * Runs a query without streaming. Fails if a retried write gets a replayed response, whose
      * missing rows would look like an empty result.
      */
-    static <Q> QueryResult readWhole(Transport transport, Endpoint<Q, QueryResult> endpoint, Q query) {
+    static <Q> QueryResult readWhole(
+            Transport transport, Endpoint<Q, QueryResult> endpoint, Q query) {
         QueryResult result = transport.call(endpoint, query);
         if (result.written().filter(QueryResult.Written::replayed).isPresent()
                 && !result.columns().isEmpty()) {

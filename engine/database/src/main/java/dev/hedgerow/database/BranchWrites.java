@@ -157,8 +157,8 @@ final class BranchWrites {
                         VersionControlMapper.counts(preview.counts(), schema),
                         false);
             }
-            List<AppliedMigration> records = MigrationLine.ofOne(sources);
-            boolean adopts = ExportedMigrations.areAdopted(graph, branch, records);
+            List<AppliedMigration> records = MigrationLine.commonRecords(sources);
+            boolean adopts = ExportedMigrations.shouldAdopt(graph, branch, records);
             var committed = graph.load(TRUSTED, request).orThrow();
             if (adopts) {
                 graph.replaceMigrations(TRUSTED, branch, records, actor);

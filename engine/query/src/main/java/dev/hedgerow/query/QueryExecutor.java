@@ -548,7 +548,8 @@ final class QueryExecutor {
                             () ->
                                     query.execute(
                                             data,
-                                            QueryParameters.forGraph(data, call.request().parameters()),
+                                            QueryParameters.forGraph(
+                                                    data, call.request().parameters()),
                                             limits,
                                             call.request().dbms(),
                                             new QueryHistory(

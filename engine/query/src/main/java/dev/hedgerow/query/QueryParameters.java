@@ -135,7 +135,7 @@ public final class QueryParameters {
         return json instanceof Double
                 || (json instanceof BigDecimal number
                         && (number.precision() <= SameValue.FLOAT_DIGITS_MAX
-                                || SameValue.isFloat(number)))
+                                || SameValue.isPrintedFloat(number)))
                 || json instanceof Float;
     }
 

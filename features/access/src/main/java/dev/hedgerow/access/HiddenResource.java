@@ -28,9 +28,10 @@ final class HiddenResource {
     private static final int PAGE = 1_000;
 
     /** Only the control cell knows all tokens and users. */
-    private static final CellLink.Method<Readers, HiddenProperties.AffectedReaders> AFFECTED_READERS =
-            new CellLink.Method<>(
-                    "hidden.losing", Readers.class, HiddenProperties.AffectedReaders.class);
+    private static final CellLink.Method<Readers, HiddenProperties.AffectedReaders>
+            AFFECTED_READERS =
+                    new CellLink.Method<>(
+                            "hidden.losing", Readers.class, HiddenProperties.AffectedReaders.class);
 
     private record Readers(String tenant, GraphId graph, String name) {
         boolean loses(Principal principal) {

@@ -252,7 +252,9 @@ public final class Core {
         return schemas;
     }
 
-    /** Sets what reads the source of a directory, before the server serves. */
+    /**
+     * Sets the parser for the source that an applied directory declares. Call it before serving.
+     */
     public void deploySourcesWith(DeployedSource.Parser parser) {
         apply.deploySourcesWith(parser);
     }

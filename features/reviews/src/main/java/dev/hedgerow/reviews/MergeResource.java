@@ -345,7 +345,7 @@ final class MergeResource {
                     core.store(),
                     open,
                     merge.into(),
-                    unreviewed(principal, open, merge, reason, progress));
+                    mergeWithoutReview(principal, open, merge, reason, progress));
         }
 
         var seen = new MergeRules.Seen(merge.ifHeads().from(), Optional.empty(), Map.of());
@@ -366,7 +366,7 @@ final class MergeResource {
      * Merges past every review, but not past the checks, for a caller that {@link
      * Authorizer#commit} has allowed.
      */
-    MergeOutcome unreviewed(
+    MergeOutcome mergeWithoutReview(
             Principal principal,
             Graph graph,
             MergeRequest merge,
@@ -380,7 +380,7 @@ final class MergeResource {
         CommitPolicy policy =
                 guard.ofMerge()
                         .and(foreign.ofDirect(principal, graph, merge, reason))
-                        .and(guard.unreviewed(merge.source().verb(), "from " + merge.from()));
+                        .and(guard.auditUnreviewed(merge.source().verb(), "from " + merge.from()));
         MergeOutcome outcome =
                 turns.take(
                         graph.id(),
@@ -573,7 +573,7 @@ final class MergeResource {
             }
             turn.overtaken();
         }
-        throw CheckedMerges.overtaken(request);
+        throw CheckedMerges.attemptsExhausted(request);
     }
 
     /**

@@ -157,7 +157,7 @@ final class ReviewEffects {
                 }
                 effect = refused(from, target.commit(), e);
             }
-            // after a concurrent commit, the search for stale changes can have lacked that one
+            // the search for stale changes can have missed a concurrent commit
             if (effect.from().equals(from)) {
                 kept.put(key, new Kept(merge, epoch, captions, effect));
             }

@@ -166,7 +166,7 @@ record TokenVersions(
                                 id(),
                                 request.into(),
                                 () ->
-                                        merges.unreviewed(
+                                        merges.mergeWithoutReview(
                                                 principal,
                                                 core.authorizer()
                                                         .commit(

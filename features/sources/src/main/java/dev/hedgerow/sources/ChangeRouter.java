@@ -122,7 +122,8 @@ final class ChangeRouter {
                 .forEach((table, reason) ->
                         routes.getOrDefault(table, new Route())
                                 .all
-                                .forEach(each -> each.onUnknownChanges(entry.commit(), table, reason)));
+                                .forEach(each ->
+                                        each.onUnknownChanges(entry.commit(), table, reason)));
         for (ChangeLog.Change change : entry.changes()) {
             Route route = routes.get(change.table());
             if (route != null) {
@@ -155,8 +156,8 @@ final class ChangeRouter {
         if (from.equals(to)) {
             to.forEach(each -> each.add(commit, change));
         } else {
-            from.forEach(each -> each.add(commit, change.departure()));
-            to.forEach(each -> each.add(commit, change.arrival()));
+            from.forEach(each -> each.add(commit, change.asDeletion()));
+            to.forEach(each -> each.add(commit, change.asInsertion()));
         }
         if (!group.hasChildren) {
             return;

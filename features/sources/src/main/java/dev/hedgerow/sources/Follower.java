@@ -454,7 +454,8 @@ final class Follower implements Runnable {
         long position = log.position();
         inParallel(
                 subscribers.values().stream()
-                        .filter(each -> isDue || each.needsCheckpoint(position, continuity.server()))
+                        .filter(each ->
+                                isDue || each.needsCheckpoint(position, continuity.server()))
                         .toList(),
                 each -> each.idle(position, continuity));
         if (isDue) {

@@ -187,7 +187,8 @@ final class Rebuild {
                             // nothing would drop the slot of a removed source
                             fence(tx);
                             SourceStore.members(tx, slot)
-                                    .forEach(member -> Retention.recordLostLog(context, tx, member));
+                                    .forEach(
+                                            member -> Retention.recordLostLog(context, tx, member));
                         }));
         Connector.Followable.Snapshot snapshot =
                 connector.snapshot(slot, plan.tables(), settings.tenant());
@@ -285,7 +286,7 @@ final class Rebuild {
     private Loaded load(Database database, SourcePlan plan, Optional<ChangeLog.Start> start) {
         String schema = plan.schema();
         SourceSchema declared = SourceSchema.parse(schema);
-        context.write(tx -> GraphMarks.derive(tx, graph.id(), plan.derivations()));
+        context.write(tx -> GraphMarks.addDerivations(tx, graph.id(), plan.derivations()));
         prepare(declared);
         return new Loaded(
                 new Definition(

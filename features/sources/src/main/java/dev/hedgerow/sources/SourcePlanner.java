@@ -171,7 +171,7 @@ final class SourcePlanner {
         }
         Set<String> growing =
                 kept.map(Selection::growing)
-                        .or(() -> upstream.mapping().map(SourcePlan::withoutLists))
+                        .or(() -> upstream.mapping().map(SourcePlan::tablesWithoutColumnLists))
                         .orElse(
                                 plan.tables().stream()
                                         .map(TableMap::table)

@@ -537,7 +537,8 @@ final class SourceResource {
                                     if (SourceStore.lost(tx, id).isEmpty()) {
                                         var _ = SourceStore.require(SourceStore.SETTINGS, tx, id);
                                     }
-                                    SourceStore.recordLostSource(tx, id, id, Optional.empty(), context.now());
+                                    SourceStore.recordLostSource(
+                                            tx, id, id, Optional.empty(), context.now());
                                     var _ =
                                             core.operations()
                                                     .cancelAll(

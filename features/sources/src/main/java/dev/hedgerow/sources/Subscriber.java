@@ -344,7 +344,8 @@ final class Subscriber {
         long position = Math.min(reached, until);
         if (isProven
                 && position >= checkpoint.position()
-                && (position > checkpoint.position() || needsCheckpoint(position, continuity.server()))) {
+                && (position > checkpoint.position()
+                        || needsCheckpoint(position, continuity.server()))) {
             checkpoint =
                     context.core()
                             .store()

@@ -33,11 +33,11 @@ public interface ChangeLog extends AutoCloseable {
             Optional<Map<String, @Nullable Object>> after,
             boolean isInsert) {
         /** This change as a deletion, for the tenant that the row has left. */
-        public Change departure() {
+        public Change asDeletion() {
             return new Change(table, layout, before, Optional.empty(), false);
         }
 
-        public Change arrival() {
+        public Change asInsertion() {
             return new Change(table, layout, Optional.empty(), after, isInsert);
         }
     }

@@ -150,7 +150,8 @@ public final class FileSnapshot implements AutoCloseable {
                 bytes.transferTo(target);
             }
             inputs.add(
-                    sourceOptions.input(copy, (_, bytes, _) -> progress.accept(bytes))
+                    sourceOptions
+                            .input(copy, (_, bytes, _) -> progress.accept(bytes))
                             .named(name.contains("/") ? name : String.valueOf(copy.getFileName())));
         }
         if (inputs.isEmpty()) {

@@ -46,11 +46,12 @@ public record SourcePlan(
      */
     public static SourcePlan complete(
             Database database, List<TableMap> tables, Schemas.Expressions expressions) {
-        return new CatalogComparison(database, false, withoutLists(tables), expressions).of(tables);
+        return new CatalogComparison(database, false, tablesWithoutColumnLists(tables), expressions)
+                .of(tables);
     }
 
     /** The tables for which a user's mapping lists no columns. */
-    public static Set<String> withoutLists(List<TableMap> tables) {
+    public static Set<String> tablesWithoutColumnLists(List<TableMap> tables) {
         return tables.stream()
                 .filter(each -> each.columns().isEmpty())
                 .map(TableMap::table)

@@ -59,7 +59,7 @@ public final class MigrationLine {
      * The migration records on which the sources of a load agree; empty if they differ. Sources
      * without records are ignored.
      */
-    public static List<AppliedMigration> ofOne(List<RowSource> sources) {
+    public static List<AppliedMigration> commonRecords(List<RowSource> sources) {
         List<List<AppliedMigration>> all =
                 sources.stream()
                         .map(RowSource::migrations)

@@ -12,7 +12,7 @@ public final class ExportedMigrations {
      * Whether a branch should get the migration records of an export that it is about to load: it
      * has no rows, and its own migrations are a proper prefix of these.
      */
-    public static boolean areAdopted(Graph graph, String branch, List<AppliedMigration> records) {
+    public static boolean shouldAdopt(Graph graph, String branch, List<AppliedMigration> records) {
         if (records.isEmpty()) {
             return false;
         }

@@ -598,7 +598,10 @@ public final class Graph {
         return GraphView.of(graphContext, BranchSnapshot.open(graphContext, address));
     }
 
-    /** Opens the head of a branch in a snapshot of the newest state, and closes that with it. */
+    /**
+     * Opens the head of a branch in a snapshot of the newest state. Closing the view closes the
+     * snapshot.
+     */
     public GraphView view(Store.Snapshot now, ViewAddress.Head head) {
         return GraphView.of(graphContext, BranchSnapshot.open(graphContext, now, head));
     }

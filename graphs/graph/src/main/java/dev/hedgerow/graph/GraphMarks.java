@@ -78,7 +78,7 @@ public final class GraphMarks {
     }
 
     /** Records what a source computes, so that it is hidden whenever one of its inputs is. */
-    public static void derive(
+    public static void addDerivations(
             Transaction tx, GraphId graph, List<HiddenProperties.Derivation> derivations) {
         HiddenMarks.addDerivations(tx, graph, derivations);
     }

@@ -61,6 +61,7 @@
  * graph 'hk'                                 the secret key of id(): two numbers
  * graph 'ee'                                 counter: the epoch, which grows when old commits change
  * graph 'eb' hash                            empty: an erased node, which imports and pushes must not create
+ * graph 'eb' 'v' hash hash                   empty: an erased value of a row, which imports must not write
  * graph 'ef'                                 fencing token of erasures
  * graph 'em' digest model                    computed vector of a text with this SHA-256: floats
  * graph 'en'                                 generation: the number of stored batches of vectors

@@ -154,7 +154,8 @@ public final class HiddenProperties {
         Optional<EntityType> original = original(type, versions);
         original.filter(each -> each.shape().find(property.number()).isPresent())
                 .ifPresent(each ->
-                        inputs.add(new Input(new PropertyId(each.number(), property.number()), true)));
+                        inputs.add(
+                                new Input(new PropertyId(each.number(), property.number()), true)));
         RowDefinition.Conversion conversion = type.shape().conversions().get(property.number());
         Schema before = conversion == null ? null : versions.get(conversion.from());
         if (conversion == null || before == null) {

@@ -49,7 +49,7 @@ public final class TextValues {
                                 && text.indexOf('E') < 0;
                 return isShort
                                 || number.toString().equals(text)
-                                || SameValue.isFloat(new BigDecimal(text))
+                                || SameValue.isPrintedFloat(new BigDecimal(text))
                         ? number
                         : text;
             }

@@ -140,7 +140,8 @@ public final class Coercions {
     }
 
     /** Notes the properties of a pattern. */
-    void notePattern(Shape.Entity entity, MapLiteral properties, boolean merges, Variables variables) {
+    void notePattern(
+            Shape.Entity entity, MapLiteral properties, boolean merges, Variables variables) {
         var all = new ArrayList<Optional<Coercion>>();
         properties
                 .entries()

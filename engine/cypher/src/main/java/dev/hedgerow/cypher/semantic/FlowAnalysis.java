@@ -307,7 +307,9 @@ public final class FlowAnalysis {
             return arguments;
         }
         return arguments.and(
-                NESTED_QUERY_PREFIXES.stream().anyMatch(call.name()::startsWith) ? Taint.UNKNOWN : Taint.ENTITY);
+                NESTED_QUERY_PREFIXES.stream().anyMatch(call.name()::startsWith)
+                        ? Taint.UNKNOWN
+                        : Taint.ENTITY);
     }
 
     private Taint of(List<Expression> expressions) {
@@ -386,7 +388,8 @@ public final class FlowAnalysis {
         if (IDENTITY_FUNCTIONS.contains(call.name())) {
             return arguments.withoutEntities();
         }
-        if (NAVIGATION_FUNCTIONS.contains(call.name()) || call.name().startsWith("gds.util.asnode")) {
+        if (NAVIGATION_FUNCTIONS.contains(call.name())
+                || call.name().startsWith("gds.util.asnode")) {
             return arguments.and(Taint.ENTITY);
         }
         return PASS_THROUGH_FUNCTIONS.contains(call.name())

@@ -46,7 +46,9 @@ final class ProjectionAnalyzer {
                                 : List.<String>of());
         projection.items().forEach(each -> names.add(each.name()));
         Variables columns = columns(projection, variables, keys);
-        projection.order().forEach(each -> expressions.coercions().noteRepeatedColumns(each.expression()));
+        projection
+                .order()
+                .forEach(each -> expressions.coercions().noteRepeatedColumns(each.expression()));
         if (where != null) {
             expressions.coercions().noteRepeatedColumns(where);
         }

@@ -91,7 +91,7 @@ public final class CheckedMerges {
     }
 
     /** The failure after all {@link #ATTEMPTS}. */
-    public static HedgerowException overtaken(MergeRequest request) {
+    public static HedgerowException attemptsExhausted(MergeRequest request) {
         return HedgerowException.of(
                 Failure.TRANSACTION_CONFLICT,
                 "'%s' or '%s' changed while the checks ran, in all %d attempts; nothing was merged, try again"
@@ -134,7 +134,7 @@ public final class CheckedMerges {
                         var checked = engine.checks().check(origin, account, graph, request);
                         outcome = attempt(graph, request, checked, gate, commit);
                     }
-                    return outcome.orElseThrow(() -> overtaken(request));
+                    return outcome.orElseThrow(() -> attemptsExhausted(request));
                 });
     }
 
@@ -196,7 +196,7 @@ public final class CheckedMerges {
                 return outcome;
             }
         }
-        throw overtaken(request);
+        throw attemptsExhausted(request);
     }
 
     /** For the result of a dry run, if the merge itself would run checks. */

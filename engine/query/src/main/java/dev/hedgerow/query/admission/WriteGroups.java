@@ -161,7 +161,8 @@ public final class WriteGroups {
             return dissolve(queue, branch);
         }
         boolean isGroupOver = queue.members == 0;
-        queue.members = (isGroupOver ? Math.min(GROUP_MAX, queue.waiting.size()) : queue.members) - 1;
+        queue.members =
+                (isGroupOver ? Math.min(GROUP_MAX, queue.waiting.size()) : queue.members) - 1;
         begin(queue, queue.waiting.removeFirst());
         return isGroupOver || queue.waiting.isEmpty() ? queue.takeHeld() : List.of();
     }

@@ -64,7 +64,7 @@ public record CommitGuard(
      * On a protected branch, a merge, cherry-pick or revert without a review has an entry in the
      * audit log.
      */
-    public Consumer<Transaction> unreviewed(String verb, String result) {
+    public Consumer<Transaction> auditUnreviewed(String verb, String result) {
         return tx -> {
             if (graph.findBranch(tx.snapshot(), branch)
                     .filter(into -> into.rules().isProtected())

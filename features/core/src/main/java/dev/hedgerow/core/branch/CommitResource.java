@@ -286,7 +286,7 @@ public final class CommitResource {
             MergeRequest.Progress progress) {
         Graph open = authorizer.commit(principal, REVERT, graph, revert.branch());
         CommitGuard guard = authorizer.guard(principal, open, revert.branch());
-        CommitPolicy policy = guard.ofMerge().and(guard.unreviewed(REVERT, "to " + to));
+        CommitPolicy policy = guard.ofMerge().and(guard.auditUnreviewed(REVERT, "to " + to));
         CommitTimestamp head = open.head(revert.branch());
         CheckedMerges.Gate gate =
                 new CheckOverride(

@@ -132,7 +132,7 @@ public final class LoadResource {
 
         /** The migration records of its export, if it has exactly one. */
         default List<AppliedMigration> migrations() {
-            return MigrationLine.ofOne(sources());
+            return MigrationLine.commonRecords(sources());
         }
 
         @Override
@@ -196,7 +196,7 @@ public final class LoadResource {
                             // Reading the records can wait for the upload, so it runs inside the
                             // operation.
                             List<AppliedMigration> records = inputs.migrations();
-                            if (ExportedMigrations.areAdopted(open, load.branch(), records)) {
+                            if (ExportedMigrations.shouldAdopt(open, load.branch(), records)) {
                                 var _ =
                                         authorizer.change(
                                                 principal,

@@ -324,7 +324,7 @@ final class PushReceiver {
         CommitGuard guard = core.authorizer().guard(caller, graph, name);
         CommitPolicy policy =
                 guard.ofMerge()
-                        .and(guard.unreviewed("merge", "from " + side))
+                        .and(guard.auditUnreviewed("merge", "from " + side))
                         .and(tx -> {
                             requireUnchanged(tx, previous, ReviewResource.Status::isOpen);
                             next.side()

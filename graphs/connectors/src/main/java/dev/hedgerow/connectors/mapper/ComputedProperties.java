@@ -50,7 +50,8 @@ public final class ComputedProperties {
      */
     public boolean canCompute(Map<String, @Nullable Object> row) {
         return all.stream()
-                .allMatch(each -> countUnchangedInputs(each, row) % Math.max(1, each.inputs().size()) == 0);
+                .allMatch(each ->
+                        countUnchangedInputs(each, row) % Math.max(1, each.inputs().size()) == 0);
     }
 
     private static long countUnchangedInputs(Compiled property, Map<String, @Nullable Object> row) {

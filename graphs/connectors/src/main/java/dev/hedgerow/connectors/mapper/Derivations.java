@@ -38,7 +38,11 @@ public final class Derivations {
                 all.add(
                         new Derivation(
                                 List.of(table.type() + "." + each.property()),
-                                properties(table, column -> mentionsColumn(each.expression(), table, column))
+                                properties(
+                                                table,
+                                                column ->
+                                                        mentionsColumn(
+                                                                each.expression(), table, column))
                                         .toList()));
             }
             table.query()
@@ -64,8 +68,11 @@ public final class Derivations {
         var inputs = new ArrayList<String>();
         for (TableMap table : tables) {
             boolean isWhole =
-                    takesAll || simpleNames(table).anyMatch(name -> usesWholeRows(text, table, name));
-            properties(table, column -> isWhole || mentionsColumn(text, table, column)).forEach(inputs::add);
+                    takesAll
+                            || simpleNames(table)
+                                    .anyMatch(name -> usesWholeRows(text, table, name));
+            properties(table, column -> isWhole || mentionsColumn(text, table, column))
+                    .forEach(inputs::add);
         }
         var all = new ArrayList<Derivation>();
         all.add(
@@ -92,7 +99,9 @@ public final class Derivations {
     private static Optional<List<String>> copiedBy(
             String result, String text, List<TableMap> tables) {
         String name = Pattern.quote(unquoted(result));
-        if (pattern("\\)\\s*(as\\s+)?%s(?!%s)".formatted(name, IDENTIFIER_CHAR)).matcher(text).find()) {
+        if (pattern("\\)\\s*(as\\s+)?%s(?!%s)".formatted(name, IDENTIFIER_CHAR))
+                .matcher(text)
+                .find()) {
             return Optional.empty();
         }
         return pattern(
@@ -106,7 +115,8 @@ public final class Derivations {
                 .map(column ->
                         tables.stream()
                                 .flatMap(table ->
-                                        properties(table, each -> mentionsColumn(column, table, each)))
+                                        properties(
+                                                table, each -> mentionsColumn(column, table, each)))
                                 .toList());
     }
 
@@ -128,14 +138,17 @@ public final class Derivations {
                         .flatMap(alias ->
                                 pattern(
                                                 "(?<!%s)%s(?!%1$s)(?:\\.(%1$s+))?"
-                                                        .formatted(IDENTIFIER_CHAR, Pattern.quote(alias)))
+                                                        .formatted(
+                                                                IDENTIFIER_CHAR,
+                                                                Pattern.quote(alias)))
                                         .matcher(rest)
                                         .results())
                         .anyMatch(use -> use.group(1) == null || !hasColumn(table, use.group(1)));
     }
 
     private static boolean hasColumn(TableMap table, String name) {
-        return table.columns().stream().anyMatch(column -> mentionsColumn(name, table, column.name()));
+        return table.columns().stream()
+                .anyMatch(column -> mentionsColumn(name, table, column.name()));
     }
 
     private static Stream<String> simpleNames(TableMap table) {
@@ -160,7 +173,9 @@ public final class Derivations {
     }
 
     private static boolean containsWord(String text, String word) {
-        return pattern("(?<!%s)%s(?!%1$s)".formatted(IDENTIFIER_CHAR, Pattern.quote(unquoted(word))))
+        return pattern(
+                        "(?<!%s)%s(?!%1$s)"
+                                .formatted(IDENTIFIER_CHAR, Pattern.quote(unquoted(word))))
                 .matcher(unquoted(text))
                 .find();
     }

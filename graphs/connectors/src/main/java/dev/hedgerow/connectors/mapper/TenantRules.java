@@ -51,7 +51,9 @@ public final class TenantRules {
 
     public SourcePlan plan() {
         // the nearest parent first
-        for (List<TableMap> children = withNewParents(); !children.isEmpty(); children = withNewParents()) {
+        for (List<TableMap> children = withNewParents();
+                !children.isEmpty();
+                children = withNewParents()) {
             children.forEach(each -> tables.put(each.table(), each));
         }
         return new SourcePlan(

@@ -89,7 +89,9 @@ final class QueryPlan {
         for (JsonNode input : node.path("Plans")) {
             String role = input.path("Parent Relationship").asString();
             Set<Set<String>> passed =
-                    Set.of("Outer", "Inner").contains(role) ? inheritedEqualities(node, above) : Set.of();
+                    Set.of("Outer", "Inner").contains(role)
+                            ? inheritedEqualities(node, above)
+                            : Set.of();
             visit(
                     input,
                     RESTRICTED

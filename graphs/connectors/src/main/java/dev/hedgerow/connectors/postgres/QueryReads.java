@@ -181,7 +181,10 @@ WHERE nspname || '.' || relname = ? AND attname = ? AND atttypid = ANY ('{int2,i
                         .toList();
         for (String function :
                 session.query(
-                        OPAQUE_FUNCTIONS, row -> row.getString(1), ReplicationCatalog.json(called), text)) {
+                        OPAQUE_FUNCTIONS,
+                        row -> row.getString(1),
+                        ReplicationCatalog.json(called),
+                        text)) {
             problems.add(
                     new Violation(
                             query.table(),

@@ -87,7 +87,10 @@ final class ReplicationStream implements ChangeLog {
         all.addAll(publication.added(session).keySet());
         layouts = TableLayouts.read(session, publication.name(), all);
         if (!layouts.equals(checkedLayouts)) {
-            checkedLayouts = withdraw(publication.tablesWithFailingWrites(session)) ? layouts : TableLayouts.NONE;
+            checkedLayouts =
+                    withdraw(publication.tablesWithFailingWrites(session))
+                            ? layouts
+                            : TableLayouts.NONE;
         }
         return layouts.byTable();
     }

@@ -134,7 +134,8 @@ final class CsvTotals {
         boolean isNamed = TOTAL_WORD.matcher(label).find();
         // Spreadsheets write the subtotal of North as North Total.
         boolean isSetOff = hasGap || (!group.isEmpty() && label.startsWith(group + " "));
-        boolean hasSums = terms > 0 && terms + (isNamed ? 1 : 0) + (isSetOff ? 1 : 0) >= EVIDENCE_MIN;
+        boolean hasSums =
+                terms > 0 && terms + (isNamed ? 1 : 0) + (isSetOff ? 1 : 0) >= EVIDENCE_MIN;
         if (!(hasSums || TOTAL.matcher(label).matches())
                 || record.texts().stream().skip(field + 1L).anyMatch(WORD.asPredicate())) {
             return false;

@@ -107,7 +107,8 @@ public final class UniqueCheck implements AutoCloseable {
         }
     }
 
-    static void eachClaimOrRelease(Ref row, Optional<Tuple> before, Optional<Tuple> after, ClaimConsumer out) {
+    static void eachClaimOrRelease(
+            Ref row, Optional<Tuple> before, Optional<Tuple> after, ClaimConsumer out) {
         if (!before.equals(after)) {
             before.ifPresent(values -> out.accept(row, values, false));
             after.ifPresent(values -> out.accept(row, values, true));

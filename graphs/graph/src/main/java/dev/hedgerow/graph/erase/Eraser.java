@@ -235,7 +235,8 @@ public final class Eraser {
             var unified = new UnifiedNodes(rows, schemas, stored);
             nodes =
                     nodes.filter(node -> rows.of(node).isOpen())
-                            .flatMap(node -> Stream.concat(Stream.of(node), unified.derivedIds(node)));
+                            .flatMap(node ->
+                                    Stream.concat(Stream.of(node), unified.derivedIds(node)));
         }
         nodes.distinct()
                 .gather(Gatherers.windowFixed(NODES_MAX))

@@ -154,7 +154,10 @@ final class Choices {
         return row != null && canTake(node, null, row);
     }
 
-    /** Another property of our row can have a problem, which its own conflict can solve. */
+    /**
+     * Counts the rules that a row breaks. Our row can already break one, in a property with its own
+     * conflict.
+     */
     private long problems(Ref ref, @Nullable Map<Integer, Object> row) {
         var violations = new Violations(0);
         if (row != null) {

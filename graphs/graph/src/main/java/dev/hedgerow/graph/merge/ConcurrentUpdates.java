@@ -271,7 +271,10 @@ final class ConcurrentUpdates {
         return rows;
     }
 
-    /** A conversion gives a property a new number, so it can be any that has lost its own. */
+    /**
+     * The names that a property can have had at an update. A conversion gives it a new number, so
+     * any property whose number is gone counts.
+     */
     private Stream<String> formerNames(Update update, EntityType type, String name) {
         Optional<EntityType> then =
                 log.context().rows(update.commit().schemaVersion()).schema().find(type.number());

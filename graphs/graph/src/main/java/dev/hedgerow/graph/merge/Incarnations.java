@@ -252,7 +252,7 @@ final class Incarnations {
                 : List.of(new UUID(first, second), new UUID(second, first));
     }
 
-    /** The id of a further row that says that somebody has chosen a join, in an id collision. */
+    /** The id of the row that records that an id collision was resolved by joining the entities. */
     static UUID chosen(UUID join) {
         return new UUID(CHOSEN, join.getMostSignificantBits() ^ join.getLeastSignificantBits());
     }

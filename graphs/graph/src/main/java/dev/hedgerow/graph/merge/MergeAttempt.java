@@ -163,8 +163,8 @@ final class MergeAttempt {
     }
 
     /**
-     * The conflict of a deleted node also says how many relationships depend on the choice, and
-     * that of a relationship which nodes.
+     * Adds to the conflict of a deleted node how many relationships depend on the choice, and to
+     * the conflict of a relationship which nodes do.
      */
     private ConflictRow explained(ConflictRow each) {
         RowVersions row = each.row();

@@ -60,7 +60,7 @@ public final class MergeBase {
 
     private static final int AUTHORS_MAX = 1_000;
 
-    /** A merge reads the log entries that it brings several times, and keeps so many. */
+    /** A merge reads the log entries that it brings several times, so it caches this many. */
     private static final int KEPT_MAX = 16;
 
     private final Reader now;
@@ -265,7 +265,7 @@ public final class MergeBase {
         return updates;
     }
 
-    /** That of the merge commit. */
+    /** The derivation to record in the merge commit. */
     Commit.Derivation derivation() {
         return UpdateLog.summary(commits(ours));
     }
@@ -290,7 +290,7 @@ public final class MergeBase {
                 best.stream().map(Candidate::known).reduce(ours, VersionVector::common);
         // Most of these rows are equal on both branches, and then no base has to be read. With
         // two schemas, equal bytes prove nothing: a drop hides a value without rewriting the row.
-        // Nor do they if a side has computed its value.
+        // Equal values can also be a conflict, if a side has computed its value from the old one.
         boolean skipsEqual =
                 target.schemaVersion() == merged.schemaVersion() && !updates.computesAny();
         return eachChanged(

@@ -67,7 +67,10 @@ final class MergeResolver implements AutoCloseable {
         /** The row of a state in the merged schema; null if it has none. Keys mostly ascend. */
         @Nullable Map<Integer, Object> read(BranchOverlay state, Ref ref);
 
-        /** Announces the next row with its {@link SortKeys#of}, which saves encoding that again. */
+        /**
+         * Announces the next row with its {@linkplain SortKeys#of sort key}, which saves encoding
+         * the key again.
+         */
         default void next(Ref ref, byte[] key) {}
 
         /** Whether ours has a node that was not {@linkplain #set set}. Keys mostly ascend. */
@@ -349,8 +352,8 @@ final class MergeResolver implements AutoCloseable {
     }
 
     /**
-     * Takes the records of one relationship. To insist on it with an end that cannot return is a
-     * violation.
+     * Checks the ends of the next relationship. A resolution that keeps it with an end that cannot
+     * be restored is a violation.
      */
     private void checkEnds(PeekingCursor sorted) {
         byte[] key = Objects.requireNonNull(sorted.peek()).key();

@@ -68,7 +68,7 @@ final class RecreatedRows implements AutoCloseable {
     /** Keys of fingerprint, section, owner, type and row key. */
     private final ExternalSorter sorter;
 
-    /** The same for the second comparison. */
+    /** The relationships by their type and ends, for the second comparison. */
     private final ExternalSorter byEnds;
 
     private final Set<Integer> deletedTypes = new HashSet<>();

@@ -156,7 +156,7 @@ final class StagedMerge implements MergeResolver.Rows, AutoCloseable {
                                 entry.after(), differing.getOrDefault(entry, entry.before())));
     }
 
-    /** Empty if conflicts make a check useless. */
+    /** Stages and checks the result; empty if conflicts make the check useless. */
     private Optional<CheckedChanges> stage() {
         if (sides.schemas().readsWholeTypes()) {
             throw new TooLarge();

@@ -476,7 +476,7 @@ final class ThreeWayMerge {
             return !isInMap() && !stored.nullable();
         }
 
-        /** A copy of a row with another value of it. */
+        /** A copy of a row with another value of this property. */
         Map<Integer, Object> set(Map<Integer, Object> row, @Nullable Object value) {
             var copy = new LinkedHashMap<>(row);
             var properties = new TreeMap<String, Object>(OpenMerge.properties(row));
@@ -627,7 +627,7 @@ final class ThreeWayMerge {
         return Side.of(value instanceof RowConverter.Failed failed ? failed.input() : value);
     }
 
-    /** A value that no side has written, and so none has checked. */
+    /** Converts and checks a value that no side has written, such as a sum. */
     private @Nullable Object typed(
             RowVersions row, Part part, @Nullable Object raw, Violations problems) {
         String id = conflicts.idOf(row, part.name());

@@ -56,7 +56,7 @@ record UpdateLog(GraphContext context, Reader now, Function<CommitTimestamp, Rea
             this(reader, branch, entry, CommitCodec.decode("", entry), isUndone);
         }
 
-        /** That of a commit which makes this update. */
+        /** The derivation to record in a commit that repeats or reverts this update. */
         Commit.Derivation derivation() {
             return commit.derivation().repeated(commit.id(), isUndone);
         }
@@ -97,12 +97,15 @@ record UpdateLog(GraphContext context, Reader now, Function<CommitTimestamp, Rea
     /** The commits of a branch between two timestamps, in a snapshot that has them. */
     private record Range(Reader reader, long branch, CommitTimestamp after, CommitTimestamp upTo) {}
 
-    /** Passes each once. A merge has no computed properties, unless it stands for others. */
+    /**
+     * Passes each update that {@code state} has and {@code without} lacks, once. A merge commit has
+     * no computed properties, unless it stands for commits that are gone.
+     */
     void each(VersionVector state, VersionVector without, Consumer<Update> updates) {
         each(state.beyond(without), without::of, updates);
     }
 
-    /** The same for the commits of a state after a timestamp. */
+    /** Passes the updates of a state that were committed after a timestamp. */
     void eachSince(VersionVector state, CommitTimestamp after, Consumer<Update> updates) {
         each(state.upTo(), _ -> after, updates);
     }

@@ -142,7 +142,8 @@ final class RowBackfill {
     }
 
     /** Does the whole task in one pass. After a concurrent write, it records no progress. */
-    private Page.Written runSortedBackfill(Page.Sortable next, SchemaMigrationResult.Progress progress) {
+    private Page.Written runSortedBackfill(
+            Page.Sortable next, SchemaMigrationResult.Progress progress) {
         sortedTask = next.task();
         long rows = 0;
         try (var open = BranchSnapshot.open(context, new ViewAddress.Head(branch))) {
@@ -251,7 +252,8 @@ final class RowBackfill {
                     new NewEntries(tx, BranchOverlay.of(context, record, tx), type),
                     duplicate ->
                             violations.add(
-                                    RowViolations.storedDuplicate(rows, types.get(task), duplicate)));
+                                    RowViolations.storedDuplicate(
+                                            rows, types.get(task), duplicate)));
         }
         if (!violations.isEmpty()) {
             throw ObstacleSearch.prevented(violations.first());

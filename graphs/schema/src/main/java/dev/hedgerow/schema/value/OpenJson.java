@@ -140,7 +140,7 @@ public final class OpenJson {
             case BigInteger number -> number.longValueExact();
             case BigDecimal number
                     when number.precision() > SameValue.FLOAT_DIGITS
-                            && !SameValue.isFloat(number) ->
+                            && !SameValue.isPrintedFloat(number) ->
                     throw rounded(number);
             case BigDecimal _, Float _ -> Double.valueOf(raw.toString());
 

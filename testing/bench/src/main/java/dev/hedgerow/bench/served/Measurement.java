@@ -136,7 +136,9 @@ final class Measurement {
                         Objects.hash(workload.name(), workload.clients(), lane.name(), turn++));
         var calls = new ArrayList<List<Call>>();
         for (int i = 0; i < workload.clients(); i++) {
-            var client = new Workload.Client(seeds.split(), i, workload.clients(), server::nextUnusedNumber);
+            var client =
+                    new Workload.Client(
+                            seeds.split(), i, workload.clients(), server::nextUnusedNumber);
             calls.add(workload.calls().apply(client).limit(each).toList());
         }
         return calls;

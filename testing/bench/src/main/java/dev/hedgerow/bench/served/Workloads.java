@@ -136,14 +136,16 @@ record Workloads(Dataset data) {
 
     private Call set(Client client) {
         String cypher = "MATCH (p:Person {id: $id}) SET p.visits = p.visits + 1, p.seen = $at";
-        return Call.of(cypher, "id", exclusivePersonId(client), "at", client.nextUnusedNumber()).adding(1);
+        return Call.of(cypher, "id", exclusivePersonId(client), "at", client.nextUnusedNumber())
+                .adding(1);
     }
 
     private Call merge(Client client) {
         String cypher =
                 "MATCH (a:Person {id: $a}), (b:Person {id: $b}) MERGE (a)-[f:FOLLOWS]->(b)"
                         + " ON CREATE SET f.n = 1 ON MATCH SET f.n = f.n + 1";
-        return Call.of(cypher, "a", exclusivePersonId(client), "b", exclusivePersonId(client)).adding(1);
+        return Call.of(cypher, "a", exclusivePersonId(client), "b", exclusivePersonId(client))
+                .adding(1);
     }
 
     private Call nodes(Client client, int rows) {
@@ -156,7 +158,9 @@ record Workloads(Dataset data) {
     private Call upserts(Client client, int rows) {
         Stream<Long> keys =
                 Stream.concat(
-                        Stream.generate(() -> client.exclusiveKey(DOCUMENTS)).distinct().limit(rows / 2),
+                        Stream.generate(() -> client.exclusiveKey(DOCUMENTS))
+                                .distinct()
+                                .limit(rows / 2),
                         Stream.generate(client::nextUnusedNumber).limit(rows / 2));
         return batch(
                 "UNWIND $rows AS r MERGE (d:Document {id: r.id})"
@@ -166,7 +170,16 @@ record Workloads(Dataset data) {
 
     private Call links(Client client, int rows) {
         Supplier<Map<String, Object>> link =
-                () -> Call.map("a", exclusivePersonId(client), "b", exclusivePersonId(client), "since", 2026L, "weight", 0.5);
+                () ->
+                        Call.map(
+                                "a",
+                                exclusivePersonId(client),
+                                "b",
+                                exclusivePersonId(client),
+                                "since",
+                                2026L,
+                                "weight",
+                                0.5);
         return batch(People.linking("MET"), Stream.generate(link).limit(rows));
     }
 
