@@ -111,7 +111,7 @@ final class PreviewPagesTest {
     }
 
     @Test
-    void listThatIsTooLongToKeepIsReadInStretches() {
+    void listThatIsTooLongToKeepIsReadInWindows() {
         try (var test = branched(false, "x".repeat((int) (DerivedValues.BYTES_MAX / 400)))) {
             for (List<Integer> reads : List.of(pageConflicts(test, 7), pageChanges(test, 7))) {
                 assertThat(reads.stream().filter(each -> each > PEOPLE).count())

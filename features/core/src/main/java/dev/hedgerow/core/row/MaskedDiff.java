@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * keeps an outline from which later pages read only their own rows.
  */
 public record MaskedDiff(Store store, Graphs graphs, Graph graph) {
-    /** A longer difference is read once for each stretch of this size. */
+    /** A longer difference is read once for each window of this size. */
     private static final long OUTLINE_BYTES_MAX = DerivedValues.BYTES_MAX / 2;
 
     private static final int POSITION_BYTES = 48;

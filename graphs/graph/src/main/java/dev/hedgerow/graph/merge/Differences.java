@@ -69,7 +69,7 @@ public final class Differences {
      *
      * @param counted whether it has reached the last row
      */
-    private record ReadAhead(Counts counts, boolean counted, Stretch<Key, Key> positions) {}
+    private record ReadAhead(Counts counts, boolean counted, ReadAheadWindow<Key, Key> positions) {}
 
     public Difference between(
             ViewAddress first, ViewAddress second, Difference.Selection selection) {
@@ -118,7 +118,8 @@ public final class Differences {
         var page = new ChangePage(selection);
         var tally = new Counts.Tally();
         var ahead =
-                new Stretch<Key, Key>(selection.position(), key -> KEY_BYTES + key.bytes().length);
+                new ReadAheadWindow<Key, Key>(
+                        selection.position(), key -> KEY_BYTES + key.bytes().length);
         boolean isPaged = selection.limit() > 0 && selection.limit() < History.KEYS_MAX;
         if (isPaged) {
             page.onSelected((position, _) -> ahead.add(position, () -> position));

@@ -19,9 +19,9 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Answers a request for a later page of a preview's conflicts or changes from a {@link Stretch}
- * that an earlier request has kept. Most callers read only the first page, so that page keeps
- * nothing: the second one computes the merge again and reads ahead.
+ * Answers a request for a later page of a preview's conflicts or changes from a {@link
+ * ReadAheadWindow} that an earlier request has kept. Most callers read only the first page, so that
+ * page keeps nothing: the second one computes the merge again and reads ahead.
  */
 final class PreviewPages {
     private final GraphContext context;
@@ -66,8 +66,8 @@ final class PreviewPages {
     private record Kept(
             Inputs inputs,
             MergePreview preview,
-            Stretch<Key, Change> changes,
-            Stretch<String, ConflictRow> conflicts) {}
+            ReadAheadWindow<Key, Change> changes,
+            ReadAheadWindow<String, ConflictRow> conflicts) {}
 
     /** Call it before the merge opens its states, so that no erased value is kept. */
     PreviewPages(GraphContext context, MergeRequest request, MergePreview.Page listing) {
@@ -117,7 +117,7 @@ final class PreviewPages {
     /**
      * The requested page.
      *
-     * @param merge computes it with the attempt, and is only called if no kept stretch has it
+     * @param merge computes it with the attempt, and is only called if no kept window has it
      */
     MergePreview page(MergeAttempt attempt, Supplier<MergePreview> merge) {
         if (slot.isEmpty()) {
@@ -169,8 +169,10 @@ final class PreviewPages {
 
     private MergePreview readAhead(
             Inputs inputs, MergeAttempt attempt, Supplier<MergePreview> merge) {
-        var changes = new Stretch<Key, Change>(listing.changes().position(), Change::heapBytes);
-        var conflicts = new Stretch<String, ConflictRow>(listing.after(), ConflictRow::heapBytes);
+        var changes =
+                new ReadAheadWindow<Key, Change>(listing.changes().position(), Change::heapBytes);
+        var conflicts =
+                new ReadAheadWindow<String, ConflictRow>(listing.after(), ConflictRow::heapBytes);
         if (pagesConflicts()) {
             attempt.onConflict(conflicts::add);
         } else {

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  * without a gap, as far as they fit into {@link #BYTES_MAX}. One thread adds the entries, in any
  * order, and then several can read them.
  */
-final class Stretch<K extends Comparable<K>, V> {
-    /** A longer list is computed once for each stretch of this size. */
+final class ReadAheadWindow<K extends Comparable<K>, V> {
+    /** A longer list is computed once for each window of this size. */
     static final long BYTES_MAX = DerivedValues.BYTES_MAX / 2;
 
     private static final int ENTRY_BYTES = 40;
@@ -29,15 +29,15 @@ final class Stretch<K extends Comparable<K>, V> {
     private @Nullable K end;
 
     /**
-     * @param after the position that precedes the stretch; empty at the start of the list
+     * @param after the position that precedes the window; empty at the start of the list
      * @param size the approximate heap of a value with its position
      */
-    Stretch(Optional<K> after, ToLongFunction<V> size) {
+    ReadAheadWindow(Optional<K> after, ToLongFunction<V> size) {
         this.after = after;
         this.size = size;
     }
 
-    /** Adds an entry if it belongs to the stretch. Of two with one position, the first counts. */
+    /** Adds an entry if it belongs to the window. Of two with one position, the first counts. */
     void add(K position, Supplier<V> value) {
         if (after.filter(last -> position.compareTo(last) <= 0).isPresent()
                 || (end != null && position.compareTo(end) >= 0)
@@ -54,7 +54,7 @@ final class Stretch<K extends Comparable<K>, V> {
         }
     }
 
-    /** The entries that follow a position; empty if the stretch begins later. */
+    /** The entries that follow a position; empty if the window begins later. */
     Optional<SortedMap<K, V>> following(Optional<K> position) {
         if (after.isPresent() && position.filter(at -> at.compareTo(after.get()) >= 0).isEmpty()) {
             return Optional.empty();
@@ -64,7 +64,7 @@ final class Stretch<K extends Comparable<K>, V> {
                         position.map(at -> entries.tailMap(at, false)).orElse(entries)));
     }
 
-    /** Whether no entry that was added follows the stretch. */
+    /** Whether no entry that was added follows the window. */
     boolean reachesEnd() {
         return end == null;
     }
