@@ -70,10 +70,14 @@ final class PostgresConnectorTest {
     }
 
     private Connector.Followable connector(String password) {
+        return connector(postgres.address(name), password);
+    }
+
+    private static Connector.Followable connector(String address, String password) {
         var hosts = new AllowedHosts("source-hosts", List.of(postgres.host()));
         return (Connector.Followable)
                 new Connectors(hosts::resolve, List.of(), List.of(), Environment.system())
-                        .of(postgres.address(name), password);
+                        .of(address, password);
     }
 
     private List<String> sql(String sql) {
@@ -415,6 +419,26 @@ final class PostgresConnectorTest {
                         hasLists
                                 ? "row filter in the publication theirs"
                                 : "REPLICA IDENTITY FULL");
+    }
+
+    @Test
+    void userWhoMayNotPublishIsToldWhatIsMissing() {
+        sql(ITEMS + "; CREATE ROLE %s REPLICATION LOGIN PASSWORD 'own'".formatted(name));
+        var ordinary = connector(postgres.address(name).replace("shop@", name + "@"), "own");
+        assertThat(ordinary.obstacles(tables(), Optional.empty()))
+                .singleElement()
+                .asString()
+                .contains("let its owner CREATE PUBLICATION");
+
+        sql("ALTER TABLE items OWNER TO " + name);
+        String grant = "GRANT CREATE ON DATABASE %s TO %s".formatted(name, name);
+        assertThat(ordinary.obstacles(tables(), Optional.empty()))
+                .singleElement()
+                .asString()
+                .contains(grant);
+
+        sql(grant);
+        assertThat(ordinary.obstacles(tables(), Optional.empty())).isEmpty();
     }
 
     @Test

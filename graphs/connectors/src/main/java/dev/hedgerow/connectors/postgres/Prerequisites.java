@@ -19,6 +19,9 @@ import java.util.stream.Collectors;
 final class Prerequisites {
     private static final String OR_REFRESH = "the mode 'refresh' does not need this";
 
+    private static final String GRANT =
+            "SELECT format('GRANT CREATE ON DATABASE %I TO %I', current_database(), current_user)";
+
     private static final String TABLES =
             """
             WITH RECURSIVE %s
@@ -27,7 +30,7 @@ final class Prerequisites {
                     WHERE conrelid = c.oid AND contype = 'p' AND NOT condeferrable),
               ARRAY(SELECT attname::text FROM pg_attribute WHERE attrelid = c.oid AND attgenerated <> ''),
               ARRAY(SELECT attname::text FROM pg_attribute WHERE attrelid = c.oid AND attnotnull),
-              pg_has_role(relowner, 'USAGE') AND has_database_privilege(current_database(), 'CREATE')
+              pg_has_role(relowner, 'USAGE'), has_database_privilege(current_database(), 'CREATE')
             FROM roots c WHERE relkind <> 'v'
             """
                     .formatted(ReplicationCatalog.PARTS);
@@ -54,7 +57,8 @@ GROUP BY k.oid HAVING jsonb_agg(a.attname) <@ ?::jsonb
             List<String> key,
             List<String> generated,
             List<String> required,
-            boolean mayPublish) {}
+            boolean isOwned,
+            boolean mayCreatePublication) {}
 
     private final SqlSession session;
     private final Optional<Database.Tenant> tenant;
@@ -97,7 +101,8 @@ GROUP BY k.oid HAVING jsonb_agg(a.attname) <@ ?::jsonb
                                                 ReplicaIdentity.names(row, 2),
                                                 ReplicaIdentity.names(row, 3),
                                                 ReplicaIdentity.names(row, 4),
-                                                row.getBoolean(5)),
+                                                row.getBoolean(5),
+                                                row.getBoolean(6)),
                                 ReplicationCatalog.json(names))
                         .stream()
                         .collect(Collectors.groupingBy(Table::name));
@@ -244,14 +249,22 @@ GROUP BY k.oid HAVING jsonb_agg(a.attname) <@ ?::jsonb
     }
 
     private Optional<String> unpublished(Table table) {
-        if (published.map(all -> all.contains(table.name())).orElse(table.mayPublish())) {
-            return Optional.empty();
+        if (published.isPresent()) {
+            return published.get().contains(table.name())
+                    ? Optional.empty()
+                    : Optional.of(
+                            "the publication must include this table, with all its rows, columns and operations, WITH "
+                                    + Publication.options(session));
         }
-        return Optional.of(
-                published.isPresent()
-                        ? "the publication must include this table, with all its rows, columns and operations, WITH "
-                                + Publication.options(session)
-                        : "the user may not publish it: let its owner CREATE PUBLICATION NAME FOR TABLE … WITH %s, and add ?publication=NAME to the address"
-                                .formatted(Publication.options(session)));
+        if (!table.isOwned()) {
+            return Optional.of(
+                    "the user may not publish it: let its owner CREATE PUBLICATION NAME FOR TABLE … WITH %s, and add ?publication=NAME to the address"
+                            .formatted(Publication.options(session)));
+        }
+        return table.mayCreatePublication()
+                ? Optional.empty()
+                : Optional.of(
+                        "the user may not create a publication: let the owner of the database run "
+                                + session.query(GRANT, row -> row.getString(1)).getFirst());
     }
 }
