@@ -86,6 +86,31 @@ def test_lists_have_all_pages(password_server: Server, monkeypatch: pytest.Monke
             assert all(name in found for name in names), f"{endpoint}: {found}"
 
 
+@pytest.mark.parametrize("schema", [SCHEMA, None], ids=["typed", "open"])
+def test_diff_reads_pages_up_to_its_limit_from_the_same_commits(
+    db: hedgerow.Client, schema: str | None, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    graph = db.create_graph(f"paged-diff-{int(schema is None)}", schema)
+    graph.create_branch("dev")
+    graph.query("UNWIND range(1, 7) AS i CREATE (:Customer {id_: toString(i)})", at="dev")
+    whole = graph.diff("main", "dev", limit=20_000)
+    assert (len(whole.changes), whole.truncated) == (7, False)
+
+    monkeypatch.setattr("hedgerow._graph_history._DIFF_PAGE", 2)
+    part = graph.diff("main", "dev", limit=5)
+    assert (part.changes, part.truncated) == (whole.changes[:5], True)
+
+    get = hedgerow.Graph._get
+
+    def get_and_delete(*arguments, **query):
+        page = get(*arguments, **query)
+        graph.query("MATCH (c:Customer) DELETE c", at="dev")
+        return page
+
+    monkeypatch.setattr(hedgerow.Graph, "_get", get_and_delete)
+    assert graph.diff("main", "dev", limit=7) == whole
+
+
 def test_every_paged_endpoint_is_covered_or_exempt() -> None:
     paged = {
         operation["operationId"]

@@ -19,6 +19,9 @@ from .models import (
 from .rules import Rules, lifetime_json
 from .values import Node, Relationship, node_address, relationship_address
 
+#: The most changes that the server puts on one page.
+_DIFF_PAGE = 10_000
+
 
 class HistoryMethods(GraphBase):
     def branches(self) -> list[Branch]:
@@ -123,6 +126,11 @@ class HistoryMethods(GraphBase):
 
     def diff(self, before: View, after: View = "main", *, limit: int = 100) -> Diff:
         """The rows that differ between two views, with at most ``limit`` of them in detail."""
-        return build(
-            Diff, self._get("diff", **{"from": view(before), "to": view(after), "limit": limit})
-        )
+        ends = {"from": view(before), "to": view(after)}
+        first = page = self._get("diff", **ends, limit=min(limit, _DIFF_PAGE))
+        # Later pages name the commits, because a branch can move meanwhile.
+        ends = {end: first[end] for end in ends}
+        while (left := limit - len(first["changes"])) > 0 and page.get("next"):
+            page = self._get("diff", **ends, limit=min(left, _DIFF_PAGE), after=page["next"])
+            first["changes"] += page["changes"]
+        return build(Diff, first | {"truncated": page["truncated"]})
