@@ -357,3 +357,13 @@ def test_edge_that_matches_parallel_relationships_is_refused(db: hedgerow.Client
         graph.load_networkx(networkx.DiGraph([(1, 2, {"n": 3})]), label="P", type="PAYS")
 
     assert graph.query("MATCH ()-[r]->() RETURN r.n AS n ORDER BY n").column("n") == [1, 2]
+
+
+def test_graph_without_relationship_types_converts_without_a_warning(
+    db: hedgerow.Client, caplog: pytest.LogCaptureFixture
+) -> None:
+    graph = new(db, "node P { id: I64 @key }")
+    graph.query("CREATE (:P {id: 1})")
+
+    assert list(graph.to_networkx("id")) == [1]
+    assert caplog.text == ""

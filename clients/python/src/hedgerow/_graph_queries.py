@@ -179,9 +179,10 @@ class QueryMethods(GraphBase):
         """The stored queries."""
         return StoredQueries(self._transport, self._name)
 
-    def _result(self, call: Call) -> Result:
+    def _result(self, call: Call, *, logs_warnings: bool = True) -> Result:
         def read(response: Response) -> Result:
             with ResultStream(response, self._transport, call) as rows:
+                rows._logs_warnings = logs_warnings
                 return rows.result()
 
         try:

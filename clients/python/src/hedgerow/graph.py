@@ -211,8 +211,10 @@ class Graph(QueryMethods, HistoryMethods, MergeMethods):
     ) -> networkx.MultiDiGraph:
         """All nodes and relationships of a view. See :meth:`Result.to_networkx`."""
         cypher = "MATCH (x) RETURN x UNION ALL MATCH ()-[x]->() RETURN x"
+        call = self._query(("query",), {"cypher": cypher}, None, at, None, None)
         with without_collections():
-            return self.query(cypher, at=at).to_networkx(key, scalars=scalars)
+            # A schema without relationship types would warn about a query that no user wrote.
+            return self._result(call, logs_warnings=False).to_networkx(key, scalars=scalars)
 
     @contextmanager
     def branch(

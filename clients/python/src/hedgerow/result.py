@@ -231,6 +231,7 @@ class ResultStream(Iterator[Row]):
         self._transport = transport  # which would close its connections without a reference
         self._lines = json_lines(response)
         self._call = call
+        self._logs_warnings = True
         self._summary: dict[str, Any] | None = None
         header = self._next()["header"]
         self.columns: tuple[str, ...] = tuple(map(_NAME, header["columns"]))
@@ -269,7 +270,7 @@ class ResultStream(Iterator[Row]):
             self._refuse_lost_rows(line["summary"])
             for warning in line["summary"].get("warnings", ()):
                 # a frame or a scalar would hide why the result is empty
-                if warning.partition(" ")[2].startswith("Impossible "):
+                if self._logs_warnings and warning.partition(" ")[2].startswith("Impossible "):
                     logging.getLogger("hedgerow").warning("%s", warning)
             # only a response that was read to its end leaves its connection for the next call
             with suppress(ValueError, ConnectionLostError):
