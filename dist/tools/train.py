@@ -1,6 +1,7 @@
-"""Writes the AOT cache of HOME into HOME/cache (docs/internals/clients.md): train.py HOME.
+"""Writes the AOT caches of HOME into HOME/cache (docs/internals/clients.md): train.py HOME.
 
 A server serves what programs usually do first, and the JVM records its classes and hot methods.
+A second cache has the classes of a command that asks this server.
 """
 
 import os
@@ -80,22 +81,21 @@ def branch(graph: hedgerow.Graph, is_typed: bool) -> None:
         graph.delete_branch(name)
 
 
-def work(data: Path) -> None:
-    with hedgerow.open(data) as db:
-        typed = db.create_graph("typed", SCHEMA)
-        use(typed)
-        typed.load({"Item": [{"id": -1, "name": "loaded"}]})
-        graph = db.create_graph("open")
-        graph.query("CREATE CONSTRAINT FOR (p:Item) REQUIRE p.id IS UNIQUE")
-        use(graph)
-        for each in typed, graph:
-            branch(each, each is typed)
-            load(each)
-        first_load(db.create_graph("first-typed", SCHEMA))
-        graph = db.create_graph("first-open")
-        graph.query("CREATE CONSTRAINT FOR (p:Item) REQUIRE p.id IS UNIQUE")
-        first_load(graph)
-        db.graphs()
+def work(db: hedgerow.Client) -> None:
+    typed = db.create_graph("typed", SCHEMA)
+    use(typed)
+    typed.load({"Item": [{"id": -1, "name": "loaded"}]})
+    graph = db.create_graph("open")
+    graph.query("CREATE CONSTRAINT FOR (p:Item) REQUIRE p.id IS UNIQUE")
+    use(graph)
+    for each in typed, graph:
+        branch(each, each is typed)
+        load(each)
+    first_load(db.create_graph("first-typed", SCHEMA))
+    graph = db.create_graph("first-open")
+    graph.query("CREATE CONSTRAINT FOR (p:Item) REQUIRE p.id IS UNIQUE")
+    first_load(graph)
+    db.graphs()
 
 
 def main(home: Path, scratch: Path) -> None:
@@ -111,41 +111,49 @@ def main(home: Path, scratch: Path) -> None:
     image.write_bytes(unmarked)
 
     data = scratch / "data"
-    command = ["up", "--managed", "--data", str(data), "--port", "0", "--bolt-port", "0"]
+    commands = {
+        "server": ["up", "--managed", "--data", str(data), "--port", "0", "--bolt-port", "0"],
+        "client": ["query", "typed", "MATCH (p:Item) RETURN p, p.score LIMIT 2", f"--data={data}"],
+    }
+    # On Windows, only the server's class path is known to stay that of the training.
+    names = ["server"] if sys.platform == "win32" else [*commands]
     os.environ["HEDGEROW_DISTRIBUTION"] = str(home)
     os.environ["HOME"] = os.environ["USERPROFILE"] = str(scratch)
     inherited = {"PATH", "SYSTEMROOT", "HOME", "USERPROFILE"} & {*os.environ}
 
-    def start(options: str) -> subprocess.Popen[bytes]:
-        options += " -XX:AOTConfiguration=recorded -XX:+UnlockDiagnosticVMOptions"
+    def start(name: str, options: str) -> subprocess.Popen[bytes]:
+        options += f" -XX:AOTConfiguration={name}.recorded -XX:+UnlockDiagnosticVMOptions"
         # Adapters are machine code for this CPU, which another one may not be able to run.
         options += " -XX:-AOTAdapterCaching"
-        environment = {name: os.environ[name] for name in inherited}
+        environment = {each: os.environ[each] for each in inherited}
         environment["HEDGEROW_JAVA_OPTS"] = options
         environment["HEDGEROW_HEAP"] = "1g"  # the cache must not depend on this machine
-        return _platform.start(command, environment, sys.stderr.buffer)
+        return _platform.start(commands[name], environment, sys.stderr.buffer)
 
     # Later servers compile these methods at tier 2. At tier 1, a large load would never reach C2.
-    server = start("-XX:AOTMode=record -XX:TieredStopAtLevel=3")
+    server = start("server", "-XX:AOTMode=record -XX:TieredStopAtLevel=3")
     try:
         while not (data / "server.json").exists():
             if server.poll() is not None:
                 sys.exit("hedgerow: the training server did not start")
             time.sleep(0.05)
         (data / "logs/server.out").touch()  # a holder expects the output of the server there
-        work(data)
+        with hedgerow.open(data) as db:
+            work(db)
+            if "client" in names and start("client", "-XX:AOTMode=record").wait():
+                sys.exit("hedgerow: the training command failed")
         server.wait(600)
     finally:
         server.kill()
-    if server.returncode or start("-XX:AOTMode=create -XX:AOTCache=server.aot").wait():
-        sys.exit("hedgerow: the JVM did not write the AOT cache")
 
     (home / "cache").mkdir(exist_ok=True)
-    (scratch / "server.aot").rename(home / "cache/server.aot")
-    checksum = 0
-    for file in [*jars, "cache/server.aot"]:
-        checksum = zlib.crc32((home / file).read_bytes(), checksum)
-    (home / "cache/server.aot.sum").write_text(str(checksum))
+    for name in names:
+        if server.returncode or start(name, f"-XX:AOTMode=create -XX:AOTCache={name}.aot").wait():
+            sys.exit(f"hedgerow: the JVM did not write the AOT cache of the {name}")
+        (scratch / f"{name}.aot").rename(home / f"cache/{name}.aot")
+    files = [home / path for path in [*jars, *(f"cache/{name}.aot" for name in names)]]
+    lines = [f"{zlib.crc32(file.read_bytes())} {file.name}\n" for file in files]
+    (home / "cache/checksums").write_text("".join(lines), newline="\n")
 
 
 with tempfile.TemporaryDirectory(dir=Path(sys.argv[1]).parent) as folder:

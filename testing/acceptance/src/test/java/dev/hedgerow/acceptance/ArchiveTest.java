@@ -25,6 +25,8 @@ import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -109,25 +111,30 @@ final class ArchiveTest {
         assertThat(libraries).noneMatch(name -> name.matches(".*(musl|tcnative|\\.dll).*"));
     }
 
-    @Test
-    void cacheIsUsedOnlyIntactAndWithItsOwnJars() throws IOException, InterruptedException {
+    @ParameterizedTest
+    @CsvSource({
+        "server.aot, hedgerow-server.jar, up --version",
+        "client.aot, hedgerow-api.jar, --version"
+    })
+    void cacheIsUsedOnlyIntactAndWithItsOwnJars(String name, String jar, String command)
+            throws IOException, InterruptedException {
         Path home = installedHome();
-        Path cache = home.resolve("cache/server.aot");
-        assertThat(usesCache(home)).isTrue();
+        Path cache = home.resolve("cache", name);
+        assertThat(usesCache(home, command)).isTrue();
 
-        for (Path file : List.of(home.resolve("lib/hedgerow-server.jar"), cache)) {
+        for (Path file : List.of(home.resolve("lib", jar), cache)) {
             flipBit(file);
-            assertThat(usesCache(home)).as("after a change of %s", file).isFalse();
+            assertThat(usesCache(home, command)).as("after a change of %s", file).isFalse();
             flipBit(file);
         }
         Path away = Files.move(cache, cache.resolveSibling("away"));
-        assertThat(usesCache(home)).isFalse();
+        assertThat(usesCache(home, command)).isFalse();
         Files.move(away, cache);
-        assertThat(usesCache(home)).isTrue();
-        assertThat(usesCache(home, "-Xshare:auto")).isFalse();
+        assertThat(usesCache(home, command)).isTrue();
+        assertThat(usesCache(home, command, "-Xshare:auto")).isFalse();
     }
 
-    private boolean usesCache(Path home, String... toolOptions) {
+    private boolean usesCache(Path home, String command, String... toolOptions) {
         var result =
                 new PackagedCommand(home, directory)
                         .run(
@@ -138,8 +145,7 @@ final class ArchiveTest {
                                         String.join(" ", toolOptions),
                                         "HEDGEROW_JAVA_OPTS",
                                         "-XX:+PrintCommandLineFlags"),
-                                "up",
-                                "--version");
+                                command.split(" ", -1));
         assertThat(result.code()).as(result.err()).isZero();
         return result.out().contains("-XX:AOTCache=");
     }

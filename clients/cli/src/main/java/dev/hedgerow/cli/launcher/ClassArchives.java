@@ -15,7 +15,7 @@ import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the loaded classes with which a JVM starts: the AOT cache of the wheels, or else a class
+ * Chooses the loaded classes with which a JVM starts: an AOT cache of the wheels, or else a class
  * archive that the JVM writes at its first exit (docs/internals/clients.md).
  */
 final class ClassArchives {
@@ -94,6 +94,24 @@ final class ClassArchives {
         if (!isOfWheels || Launcher.IS_WINDOWS) {
             return allJars();
         }
+        return classPath(jars);
+    }
+
+    String classPathOfClient(Command command) {
+        return command.isClientOnly() ? classPath(clientJars()) : allJars();
+    }
+
+    private List<File> clientJars() {
+        var needed = new ArrayList<File>();
+        for (File jar : jars) {
+            if (ClientCommands.needs(jar.getName())) {
+                needed.add(jar);
+            }
+        }
+        return needed;
+    }
+
+    private static String classPath(List<File> jars) {
         var paths = new ArrayList<String>();
         for (File jar : jars) {
             paths.add(jar.getPath());
@@ -101,31 +119,22 @@ final class ClassArchives {
         return String.join(File.pathSeparator, paths);
     }
 
-    String classPathOfClient(Command command) {
-        if (!command.isClientOnly()) {
-            return allJars();
-        }
-        var paths = new ArrayList<String>();
-        for (File jar : jars) {
-            if (ClientCommands.needs(jar.getName())) {
-                paths.add(jar.getPath());
-            }
-        }
-        return String.join(File.pathSeparator, paths);
-    }
-
     List<String> forServer(Command command) throws IOException {
         var cache = new File(home, "cache/server.aot");
-        return isOfWheels && matches(cache)
+        return matches(cache, trained)
                 ? List.of("-XX:AOTCache=" + cache)
                 : archive(folder, "server-", 26_000, command);
     }
 
     /**
-     * The JVM options for a command's class archive. Each class path has its own, which is in the
-     * user's cache if the installation is read-only.
+     * The JVM options for a command's AOT cache or class archive. Each class path has its own
+     * archive, which is in the user's cache if the installation is read-only.
      */
     List<String> forClient(Command command) throws IOException {
+        var cache = new File(home, "cache/client.aot");
+        if (command.isClientOnly() && matches(cache, clientJars())) {
+            return List.of("-XX:AOTCache=" + cache);
+        }
         return archive(
                 folder != null ? folder : inCacheOfUser(home, environment),
                 command.isClientOnly() ? "client-" : "cli-",
@@ -137,27 +146,32 @@ final class ClassArchives {
      * Whether the cache is intact and was made from these jars, neither of which the JVM checks.
      * Their content is compared once, and again when a file has changed.
      */
-    private boolean matches(File cache) throws IOException {
-        var sum = new File(cache + ".sum");
+    private boolean matches(File cache, List<File> classPath) throws IOException {
+        var sums = new File(home, "cache/checksums");
         File runtime = new File(home, "runtime").getCanonicalFile();
-        if (!cache.isFile()
-                || !sum.isFile()
+        if (!isOfWheels
+                || !cache.isFile()
+                || !sums.isFile()
                 || !runtime.equals(new File(System.getProperty("java.home")).getCanonicalFile())) {
             return false;
         }
-        var files = new ArrayList<>(trained);
+        var files = new ArrayList<>(classPath);
         files.add(cache);
-        String expected = text(sum);
+        String expected = text(sums);
         String mark = "checked-" + Integer.toHexString(expected.hashCode()) + "-";
         if (folder != null && new File(folder, mark + key(files)).isFile()) {
             return true;
         }
-        if (!expected.equals(Long.toString(checksum(files)))) {
-            return false;
+        List<String> lines = List.of(expected.split("\n", -1));
+        for (File file : files) {
+            if (!lines.contains(checksum(file) + " " + file.getName())) {
+                return false;
+            }
         }
-        // Installers set the times of files, and a JVM may demand those of the training.
-        for (File jar : trained) {
-            var _ = jar.setLastModified(JAR_MILLIS);
+        // Installers set the times of files, and a JVM may demand those of the training. Setting
+        // one again would change the key under which the other cache has been checked.
+        for (File jar : classPath) {
+            var _ = jar.lastModified() == JAR_MILLIS || jar.setLastModified(JAR_MILLIS);
         }
         try {
             var _ = folder != null && new File(folder, mark + key(files)).createNewFile();
@@ -211,14 +225,12 @@ final class ClassArchives {
         return Long.toHexString(key);
     }
 
-    private static long checksum(List<File> files) throws IOException {
+    private static long checksum(File file) throws IOException {
         var checksum = new CRC32();
         var buffer = new byte[1 << 16];
-        for (File file : files) {
-            try (var in = new FileInputStream(file)) {
-                for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
-                    checksum.update(buffer, 0, read);
-                }
+        try (var in = new FileInputStream(file)) {
+            for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
+                checksum.update(buffer, 0, read);
             }
         }
         return checksum.getValue();

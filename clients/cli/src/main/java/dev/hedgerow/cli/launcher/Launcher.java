@@ -197,7 +197,9 @@ final class Launcher {
     private void addClient() throws IOException {
         // These two convert exports and the rows of other databases themselves.
         int heap = command.is("import") || command.is("load") ? heapMegabytes(GIGABYTE) : 0;
-        line.addAll(archives.forClient(command));
+        if (!choosesArchive()) {
+            line.addAll(archives.forClient(command));
+        }
         add("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
         add("-Xmx" + Math.max(defaultHeap(SMALL_HEAP_MEGABYTES), heap) + "m");
         // Map the class archive at its preferred address, because relocation rewrites every page.
