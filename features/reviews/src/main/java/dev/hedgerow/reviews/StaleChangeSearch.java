@@ -127,12 +127,12 @@ final class StaleChangeSearch implements MergePreview.Visitor, AutoCloseable {
         if (++visited == BULK_ROWS) {
             changedOnTarget = changedOnTarget();
         }
-        ChangedRow row = ChangedRow.of(change);
         if (changedOnTarget != null
                 && !changedOnTarget.contains(change.key())
-                && Collections.disjoint(changedOnTarget, row.nodes())) {
+                && Collections.disjoint(changedOnTarget, ChangedRow.nodes(change))) {
             return;
         }
+        ChangedRow row = ChangedRow.of(change);
         Round round =
                 rounds.stream()
                         .limit(rounds.size() - 1L)

@@ -211,11 +211,12 @@ public record OpenRow(
      * thousands, are none.
      */
     public static List<LabelRule> constraints(EntityType type) {
-        return type.constraints().stream()
-                .flatMap(each -> each.labelRule().stream())
-                .filter(rule -> rule.kind().isOnValues())
-                .sorted(Comparator.comparing(LabelRule::name))
-                .toList();
+        var rules = new ArrayList<LabelRule>();
+        for (Constraint each : type.constraints()) {
+            each.labelRule().filter(rule -> rule.kind().isOnValues()).ifPresent(rules::add);
+        }
+        rules.sort(Comparator.comparing(LabelRule::name));
+        return List.copyOf(rules);
     }
 
     /** The present values of the identity, in a canonical text. */

@@ -55,6 +55,8 @@ public final class Captions {
 
     private static final String PROTOTYPES = "abcehhljkmopqstyxdwabezhlkmnoptyxcolll";
 
+    private static final char[] PROTOTYPE_OF = prototypesByLetter();
+
     private static final Pattern IGNORED = Pattern.compile("[\\p{M}\\p{Z}]");
 
     private final Map<String, String> properties;
@@ -188,10 +190,20 @@ public final class Captions {
                                 .replaceAll("");
         char[] letters = plain.toLowerCase(Locale.ROOT).toCharArray();
         for (int i = 0; i < letters.length; i++) {
-            int place = CONFUSABLE.indexOf(letters[i]);
-            letters[i] = place < 0 ? letters[i] : PROTOTYPES.charAt(place);
+            if (letters[i] < PROTOTYPE_OF.length) {
+                letters[i] = PROTOTYPE_OF[letters[i]];
+            }
         }
         return new String(letters);
+    }
+
+    private static char[] prototypesByLetter() {
+        var table = new char[CONFUSABLE.chars().max().orElseThrow() + 1];
+        for (int letter = 0; letter < table.length; letter++) {
+            int place = CONFUSABLE.indexOf(letter);
+            table[letter] = place < 0 ? (char) letter : PROTOTYPES.charAt(place);
+        }
+        return table;
     }
 
     private static boolean isAscii(String text) {

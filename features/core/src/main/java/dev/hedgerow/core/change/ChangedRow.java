@@ -8,11 +8,13 @@ import dev.hedgerow.kernel.Digests;
 import dev.hedgerow.kernel.SameValue;
 import dev.hedgerow.schema.Constraint;
 import dev.hedgerow.schema.EntityType;
+import dev.hedgerow.schema.LabelRule;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Property;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -56,24 +58,17 @@ public record ChangedRow(Change change, Optional<State> before, Optional<State> 
         }
 
         public static State of(EntityType type, OpenRow row) {
-            return new State(
-                    row.labels(),
-                    Stream.concat(
-                                    OpenRow.incarnated(row.identity(), "").stream()
-                                            .map(part ->
-                                                    part.startsWith(".")
-                                                            ? part.substring(1)
-                                                            : part),
-                                    // A writer can choose the identity, but not the
-                                    // constraints.
-                                    OpenRow.constraints(type).stream()
-                                            .filter(rule ->
-                                                    rule.kind().isUnique()
-                                                            && row.labels().contains(rule.label()))
-                                            .flatMap(rule -> rule.properties().stream()))
-                            .distinct()
-                            .toList(),
-                    row.properties());
+            var unique = new LinkedHashSet<String>();
+            for (String part : OpenRow.incarnated(row.identity(), "")) {
+                unique.add(part.startsWith(".") ? part.substring(1) : part);
+            }
+            // A writer can choose the identity, but not the constraints.
+            for (LabelRule rule : OpenRow.constraints(type)) {
+                if (rule.kind().isUnique() && row.labels().contains(rule.label())) {
+                    unique.addAll(rule.properties());
+                }
+            }
+            return new State(row.labels(), List.copyOf(unique), row.properties());
         }
 
         public static State typed(EntityType type, Map<String, Object> properties) {
@@ -178,6 +173,11 @@ public record ChangedRow(Change change, Optional<State> before, Optional<State> 
 
     /** The source and the target of a relationship, or else the node. */
     public List<EntityKey.NodeKey> nodes() {
+        return nodes(change);
+    }
+
+    /** The same without decoding the properties. */
+    public static List<EntityKey.NodeKey> nodes(Change change) {
         return switch (change) {
             case Change.OfNode node -> List.of(node.key());
             case Change.OfEdge changed -> {
@@ -219,11 +219,11 @@ public record ChangedRow(Change change, Optional<State> before, Optional<State> 
     public List<String> differing() {
         Set<String> now = after.map(each -> each.properties().keySet()).orElse(Set.of());
         var names = new ArrayList<>(now);
-        before.ifPresent(old ->
-                names.addAll(
-                        old.properties().keySet().stream()
-                                .filter(name -> !now.contains(name))
-                                .toList()));
+        for (String name : before.map(each -> each.properties().keySet()).orElse(Set.of())) {
+            if (!now.contains(name)) {
+                names.add(name);
+            }
+        }
         names.removeIf(this::keeps);
         return names;
     }
