@@ -69,8 +69,18 @@ public final class Main {
                 Arrays.stream(args)
                         .filter(arg -> OPTIONS.stream().noneMatch(arg::startsWith))
                         .toList();
+        List<Benchmark> all = all(args);
+        List<String> names = all.stream().map(Benchmark::name).toList();
+        for (String name : requested) {
+            if (!names.contains(name)) {
+                System.err.printf(
+                        "hedgerow: an argument must be one of the benchmarks %s or one of the options %s, got '%s'%n",
+                        names, OPTIONS, name);
+                System.exit(2);
+            }
+        }
         var report = new Report(System.out);
-        for (Benchmark benchmark : all(args)) {
+        for (Benchmark benchmark : all) {
             if (requested.isEmpty() || requested.contains(benchmark.name())) {
                 System.out.println(benchmark.name());
                 Path folder = Files.createTempDirectory("hedgerow-bench");
