@@ -25,7 +25,7 @@ final class OpenMutantsTest {
                     nodeThatTakesTheFormerKeyOfADeletedOneIsNotTakenForIt | columns.open.OpenWriter | < 0 && !graph.pending().editor().isRetired(id) | < 0
                     entityThatSeveralBranchesCreatedStaysOneInLaterMerges | graph.merge.Incarnations | if (seen.add(joined)) | if (false)
                     labelsAreFlagsAndPropertiesMergeByName | graph.merge.value.OpenMerge | !base.contains(label) | true
-                    labelsAreFlagsAndPropertiesMergeByName | graph.merge.ThreeWayMerge | return rowMapper.of(row.ref()).isOpen() | return false
+                    labelsAreFlagsAndPropertiesMergeByName | graph.merge.ThreeWayMerge | mergedByName(row, labels, name, values)) | values.ours())
                     constraintOfOneBranchFindsTheDuplicatesOfBoth | graph.migration.MergeSchemas | !missing.isEmpty() | false
                     relationshipsWithOneUniqueValueBetweenOtherNodesHaveOtherIds | columns.open.OpenWriter | return entity.source() < 0 | return true
                             idOfANodeThatACherryPickHasChangedIsNotDerivedAgain | schema.OpenRow | return !row.identity().isEmpty() | return false
