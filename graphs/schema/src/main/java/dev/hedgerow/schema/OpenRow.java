@@ -308,14 +308,16 @@ public record OpenRow(
 
         private static final int BLOCK_BYTES = 64;
         private static final byte[] DIGITS = "0123456789abcdef".getBytes(StandardCharsets.UTF_8);
+        private static final byte[] EMPTY_HEAD =
+                ("0" + List.of(new UUID(0, 0), new UUID(0, 0))).getBytes(StandardCharsets.UTF_8);
 
         // The states after the padded keys, which javax.crypto.Mac hashes again for every id.
+        // They never change, so copies share them.
         private final MessageDigest inner;
         private final MessageDigest outer;
 
         /** The start of a relationship's message: the attempt, and the list of its ends. */
-        private final byte[] head =
-                ("0" + List.of(new UUID(0, 0), new UUID(0, 0))).getBytes(StandardCharsets.UTF_8);
+        private final byte[] head = EMPTY_HEAD.clone();
 
         // The last relationship that no property identifies, and the rest of its message. A table
         // has many like it.
@@ -341,6 +343,16 @@ public record OpenRow(
             } catch (GeneralSecurityException e) {
                 throw new IllegalStateException(e);
             }
+        }
+
+        private DerivedIds(MessageDigest inner, MessageDigest outer) {
+            this.inner = inner;
+            this.outer = outer;
+        }
+
+        /** An instance for another thread, without hashing the key again. Thread-safe. */
+        public DerivedIds copy() {
+            return new DerivedIds(inner, outer);
         }
 
         private UUID ofMessage(byte[] first, byte[] second) {

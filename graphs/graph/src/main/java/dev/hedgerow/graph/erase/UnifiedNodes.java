@@ -133,7 +133,7 @@ final class UnifiedNodes {
 
     /** The ids that an import would derive from the unique values of a node. */
     Stream<NodeRef> derivedIds(NodeRef node) {
-        var ids = new OpenRow.DerivedIds(rows.schema());
+        var ids = rows.derivedIds();
         return stored.of(node)
                 .filter(_ -> node.type() == type)
                 .map(row -> OpenRow.of(rows.values(node, row)))

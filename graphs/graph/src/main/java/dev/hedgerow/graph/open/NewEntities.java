@@ -40,7 +40,7 @@ public final class NewEntities {
         relationships = rows.of(rows.schema().edges().getFirst());
         hasRetired = branch.count(rows.schema().node(OpenRow.RETIRED).orElseThrow()) > 0;
         ids = new Ids(context.environment());
-        derived = new OpenRow.DerivedIds(rows.schema());
+        derived = rows.derivedIds();
         incarnation = OpenRow.newIncarnation(ids);
     }
 

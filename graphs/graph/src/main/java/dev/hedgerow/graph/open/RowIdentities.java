@@ -216,7 +216,7 @@ public final class RowIdentities {
             isEmpty =
                     read(head ->
                             rows.schema().nodes().stream().allMatch(type -> head.count(type) == 0));
-            derived = new OpenRow.DerivedIds(rows.schema());
+            derived = rows.derivedIds();
         }
         return derived;
     }

@@ -42,6 +42,10 @@ public final class RowMapper {
             Schema.HIDDEN.stream().collect(Collectors.toMap(EntityType::number, TypeRowCodec::new));
 
     private final Schema schema;
+
+    /** Created at first use, because a typed graph needs none. Threads use copies of it. */
+    private volatile OpenRow.@Nullable DerivedIds keyedIds;
+
     private final Map<Integer, TypeRowCodec> types = new HashMap<>(HIDDEN);
 
     private final PendingChange pending;
@@ -224,8 +228,17 @@ public final class RowMapper {
                                 .map(end -> (UUID) Objects.requireNonNull(end.get(0)))
                                 .toList()
                         : List.of();
-        return row.containsKey(OpenRow.IDENTITY)
-                && new OpenRow.DerivedIds(schema).isLost(OpenRow.of(row), ends);
+        return row.containsKey(OpenRow.IDENTITY) && derivedIds().isLost(OpenRow.of(row), ends);
+    }
+
+    /** The ids of an open graph, for one thread. It is cheap enough to call for each row. */
+    public OpenRow.DerivedIds derivedIds() {
+        OpenRow.DerivedIds keyed = keyedIds;
+        if (keyed == null) {
+            keyed = new OpenRow.DerivedIds(schema);
+            keyedIds = keyed;
+        }
+        return keyed.copy();
     }
 
     /** The type of the nodes at one end of the relationships. */

@@ -182,7 +182,7 @@ public final class ActorIds implements AutoCloseable {
         return Optional.of(row.id())
                 .filter(id ->
                         !row.identity().isEmpty()
-                                && !new OpenRow.DerivedIds(rows.schema()).isLost(row, nodes)
+                                && !rows.derivedIds().isLost(row, nodes)
                                 && !has(branch, rows.retired(id)));
     }
 
