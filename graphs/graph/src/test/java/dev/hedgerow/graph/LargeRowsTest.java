@@ -100,6 +100,15 @@ final class LargeRowsTest {
     }
 
     @Test
+    void blameCountsAnEarlierVersionThatIsWiderThanTheRow() {
+        var _ = write(List.of(row(0, "words", Collections.nCopies(50_000, "a"))));
+        var _ = write(List.of(row(0, "words", List.of("a"))));
+
+        assertThatItExceedsItsMemory(
+                () -> graph.blame(ViewAddress.MAIN, EntityKey.NodeKey.of("Doc", 0L)));
+    }
+
+    @Test
     void findCountsItsRowsAsTheyAreInTheHeap() {
         try (GraphView view = graph.view(ViewAddress.MAIN)) {
             var type = view.schema().node("Doc").orElseThrow();

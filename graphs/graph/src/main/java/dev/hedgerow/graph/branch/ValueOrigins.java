@@ -15,6 +15,7 @@ import dev.hedgerow.graph.storage.Layer;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.ResolvedView;
 import dev.hedgerow.graph.storage.RowMapper;
+import dev.hedgerow.graph.storage.Sizes;
 import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
@@ -64,6 +65,11 @@ public final class ValueOrigins implements AutoCloseable {
     private final Map<CommitTimestamp, Commit> shared = new HashMap<>();
 
     private final MemoryReservation memory = new MemoryReservation();
+
+    /**
+     * A search compares versions of a row, so it pays for copies of the widest that it has read.
+     */
+    private long widestRowBytes;
 
     public ValueOrigins(GraphContext graphContext) {
         this.graphContext = graphContext;
@@ -369,9 +375,15 @@ public final class ValueOrigins implements AutoCloseable {
                 return Optional.of(Version.absent(Optional.of(written)));
             }
             CommitTimestamp writer = History.lastChange(graphContext, then, ref, written).id();
+            Map<Integer, Object> values = rows.values(ref, entry.value());
+            long growth = Sizes.of(values) - widestRowBytes;
+            if (growth > 0) {
+                Sizes.charge(growth);
+                widestRowBytes += growth;
+            }
             return Optional.of(
                     new Version(
-                            rows.values(ref, entry.value()),
+                            values,
                             Optional.of(rows.of(ref).type()),
                             Optional.of(writer),
                             writer.isAfter(written)));
@@ -430,5 +442,6 @@ public final class ValueOrigins implements AutoCloseable {
         open.values().forEach(BranchSnapshot::close);
         open.clear();
         memory.close();
+        Sizes.refund(widestRowBytes);
     }
 }
