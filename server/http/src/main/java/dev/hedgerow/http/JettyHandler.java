@@ -10,6 +10,7 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.kernel.InlineThread;
+import dev.hedgerow.kernel.MemoryWaiters;
 import dev.hedgerow.kernel.Span;
 import dev.hedgerow.kernel.Tracer;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -49,6 +50,7 @@ final class JettyHandler extends Handler.Abstract.NonBlocking {
     private final AdmissionControl admissionControl;
     private final ConnectionTracker connections;
     private final Quota memory;
+    private final MemoryWaiters memoryWaiters;
     private final JsonBodies json;
     private final Meters meters;
 
@@ -68,6 +70,7 @@ final class JettyHandler extends Handler.Abstract.NonBlocking {
         this.connections = connections;
         Limits.Bodies bodies = settings.limits().bodies();
         this.memory = Quota.ofHeap("the server", Integer.MAX_VALUE, bodies.memoryMax());
+        this.memoryWaiters = new MemoryWaiters(clock);
         this.json = JsonBodies.of(bodies.depthMax());
         this.meters =
                 new Meters(registry, admissionControl::running, connections::count, memory::bytes);
@@ -200,7 +203,7 @@ final class JettyHandler extends Handler.Abstract.NonBlocking {
             Outcome outcome)
             throws IOException {
         boolean entered = false;
-        try (var reservation = new Reservation()) {
+        try (var reservation = new Reservation(memoryWaiters)) {
             checkAddress(request);
             if (!(match instanceof Routes.Match.Found found)) {
                 writer.write(notFound(request, match), reservation);

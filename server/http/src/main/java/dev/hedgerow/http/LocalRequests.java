@@ -6,8 +6,10 @@ import dev.hedgerow.core.route.Call;
 import dev.hedgerow.core.route.Form;
 import dev.hedgerow.core.route.Problems;
 import dev.hedgerow.core.route.Reply;
+import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.HeapBudget;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.MemoryWaiters;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.util.LinkedHashMap;
@@ -31,10 +33,12 @@ public final class LocalRequests {
                     Integer.MAX_VALUE,
                     HeapBudget.TOOLS.bytes() / 4 * 3);
 
+    private final MemoryWaiters memoryWaiters;
     private final Routes routes;
     private final JsonBodies json = JsonBodies.DEFAULT;
 
-    public LocalRequests(List<HttpRoute> routes) {
+    public LocalRequests(List<HttpRoute> routes, Clock clock) {
+        this.memoryWaiters = new MemoryWaiters(clock);
         this.routes = new Routes(routes);
     }
 
@@ -59,7 +63,7 @@ public final class LocalRequests {
                 return object(committed.brief(), tenant);
             }
         }
-        try (var reservation = new Reservation()) {
+        try (var reservation = new Reservation(memoryWaiters)) {
             reservation.join(memory, "");
             reservation.join(tenants, tenant);
             return json.object(

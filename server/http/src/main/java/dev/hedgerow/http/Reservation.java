@@ -1,16 +1,29 @@
 package dev.hedgerow.http;
 
+import dev.hedgerow.kernel.MemoryWaiters;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** The quotas that one call uses. One thread uses it; {@link #close} releases everything. */
 public final class Reservation implements AutoCloseable {
     private static final int LARGE_BYTES = 64 << 10;
 
     private final List<Share> shares = new ArrayList<>();
+    private final Optional<MemoryWaiters> waiters;
     private long bytes;
 
     private record Share(Quota quota, String owner) {}
+
+    /** For a call whose memory does not grow in steps. */
+    public Reservation() {
+        this.waiters = Optional.empty();
+    }
+
+    Reservation(MemoryWaiters waiters) {
+        this.waiters = Optional.of(waiters);
+    }
 
     /** Counts the call for another owner, once. */
     public void join(Quota quota, String owner) {
@@ -21,9 +34,17 @@ public final class Reservation implements AutoCloseable {
         shares.add(new Share(quota, owner));
     }
 
-    /** Reserves memory in every quota, or in none. */
+    /**
+     * Reserves memory in every quota, or in none. A call that holds little is in nobody's way, so
+     * it is refused without waiting.
+     */
     public void take(long more) {
-        take(more, false);
+        if (waiters.isPresent() && bytes >= LARGE_BYTES) {
+            String owners = shares.stream().map(Share::owner).collect(Collectors.joining(" "));
+            waiters.get().take(owners, () -> take(more, false));
+        } else {
+            take(more, false);
+        }
     }
 
     /**

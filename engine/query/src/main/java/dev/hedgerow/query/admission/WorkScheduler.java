@@ -14,6 +14,7 @@ import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HeapBudget;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.InlineThread;
+import dev.hedgerow.kernel.MemoryWaiters;
 import dev.hedgerow.kernel.Reason;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.kernel.Threads;
@@ -21,8 +22,6 @@ import dev.hedgerow.kernel.Tracer;
 import dev.hedgerow.query.QueryLoad;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
@@ -45,8 +44,6 @@ public final class WorkScheduler {
     private static final long STEP_BYTES = 64 << 10;
 
     private static final Duration ADMISSION_MAX = Duration.ofSeconds(30);
-    private static final Duration MEMORY_WAIT_MAX = Duration.ofSeconds(2);
-    private static final Duration MEMORY_POLL = Duration.ofMillis(10);
     private static final Duration FOREVER = Duration.ofDays(3_650);
 
     private final Clock clock;
@@ -56,7 +53,7 @@ public final class WorkScheduler {
     private final QuerySlots slots;
     private final long bytes;
     private final FairShare pool;
-    private final Set<String> waitingForMemory = ConcurrentHashMap.newKeySet();
+    private final MemoryWaiters memoryWaiters;
 
     private final SpillFiles spills;
 
@@ -79,6 +76,7 @@ public final class WorkScheduler {
         this.tracer = environment.tracer();
         this.slots = new QuerySlots(clock, slots);
         this.bytes = bytes;
+        this.memoryWaiters = new MemoryWaiters(clock);
         this.pool = new FairShare(bytes, this::share, () -> hasOneTenant.getAsBoolean());
     }
 
@@ -428,31 +426,14 @@ public final class WorkScheduler {
             needed += bytes;
         }
 
-        /**
-         * Requests that grow together would all be refused at once. So one request of each owner
-         * waits for the memory that the refused ones release.
-         */
+        /** A query does not wait, because it would keep its slot. */
         private void takeOrWait(long more) {
-            if ((outer == null ? this : outer).borrows) {
-                if (pool.take(owner, more).isEmpty()) {
-                    return;
-                }
-                if (waitingForMemory.add(owner)) {
-                    try {
-                        pause();
-                        Deadline end = clock.deadline(MEMORY_WAIT_MAX);
-                        while (!end.passed(clock)) {
-                            clock.sleep(MEMORY_POLL);
-                            if (pool.take(owner, more).isEmpty()) {
-                                return;
-                            }
-                        }
-                    } finally {
-                        waitingForMemory.remove(owner);
-                    }
-                }
+            if (!(outer == null ? this : outer).borrows) {
+                take(owner, more);
+            } else if (pool.take(owner, more).isPresent()) {
+                pause();
+                memoryWaiters.take(owner, () -> take(owner, more));
             }
-            take(owner, more);
         }
 
         @Override

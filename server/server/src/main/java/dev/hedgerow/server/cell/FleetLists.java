@@ -73,7 +73,7 @@ final class FleetLists {
         this.context = context;
         this.fleet = fleet;
         this.proxy = proxy;
-        this.json = new LocalRequests(routes);
+        this.json = new LocalRequests(routes, environment.clock());
         this.environment = environment;
     }
 

@@ -69,7 +69,7 @@ public final class McpRoute {
             String version,
             Environment environment,
             Optional<Path> directory) {
-        this.requests = new LocalRequests(routes);
+        this.requests = new LocalRequests(routes, environment.clock());
         this.rest = rest;
         this.version = version;
         this.environment = environment;

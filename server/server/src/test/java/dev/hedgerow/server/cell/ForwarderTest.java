@@ -107,7 +107,8 @@ class ForwarderTest {
     }
 
     private static <Q> HttpCall call(Endpoint<Q, ?> endpoint, Q request) {
-        return new LocalRequests(List.of(HttpRoute.of(endpoint, Reply::ok)))
+        return new LocalRequests(
+                        List.of(HttpRoute.of(endpoint, Reply::ok)), Environment.system().clock())
                 .call(endpoint, request, Map.of());
     }
 

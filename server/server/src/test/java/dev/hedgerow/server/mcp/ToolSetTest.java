@@ -20,7 +20,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The failures of tools. */
 class ToolSetTest {
     private final ToolSet tools =
-            ToolSet.general(new LocalRequests(List.of()), Environment.system().clock());
+            ToolSet.general(
+                    new LocalRequests(List.of(), Environment.system().clock()),
+                    Environment.system().clock());
     private final ToolSet.Caller caller =
             new ToolSet.Caller(
                     "token",

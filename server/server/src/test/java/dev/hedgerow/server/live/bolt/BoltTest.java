@@ -18,6 +18,7 @@ import dev.hedgerow.core.route.LineSink;
 import dev.hedgerow.core.route.Reply;
 import dev.hedgerow.http.HttpRoute;
 import dev.hedgerow.http.LocalRequests;
+import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.server.live.BoltDrivers;
 import dev.hedgerow.server.live.BoltSocket;
@@ -724,7 +725,9 @@ final class BoltTest {
                         .orElseThrow();
         return (Reply.Lines)
                 route.handler()
-                        .handle(new LocalRequests(List.of(route)).call(endpoint, request, headers));
+                        .handle(
+                                new LocalRequests(List.of(route), Environment.system().clock())
+                                        .call(endpoint, request, headers));
     }
 
     private static final class NoLines implements LineSink {
