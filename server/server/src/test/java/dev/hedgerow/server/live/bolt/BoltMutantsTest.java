@@ -22,7 +22,7 @@ final class BoltMutantsTest {
             textBlock =
                     """
                     core.OpenGraphTest | thirtyConcurrentIndexesAreCreatedBesideWriters | database.host.ChangeRule | return ApplySchema.targets(request.graph()); | return List.of();
-                    bolt.BoltTest | concurrentCommandsBesideTransactionsFailNoneAndScanNothing | columns.VersionReader | var batches = | if (isMigrated && view.schema().isOpen()) return Optional.empty(); var batches =
+                    bolt.BoltTest | concurrentCommandsBesideTransactionsFailNoneAndScanNothing | columns.VersionReader | if (!view.eachChangeFrom( | if (isMigrated && view.schema().isOpen()) return Optional.empty(); if (!view.eachChangeFrom(
                     bolt.BoltTest | releaseHidesLaterCommitsExceptFromABookmarkOfItsOwnBranch | bolt.session.Bookmarks | writes.merge(branch, | writes.merge(own,
                     bolt.BoltHostileClientsTest | openTransactionsCountAsRequestsOfTheirToken | bolt.session.Account | var _ = ticket(); | ;
                     bolt.BoltHostileClientsTest | idleTransactionLosesItsLocksAndItsNextRequestFails | bolt.session.LocalTransaction | deadline.min(clock.deadline(context.settings().limits().idle())) | deadline

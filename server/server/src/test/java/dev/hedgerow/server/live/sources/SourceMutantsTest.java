@@ -72,7 +72,7 @@ class SourceMutantsTest {
         assertThat(
                         new Mutant(
                                         "sources.Retention",
-                                        ": unproven(each.getValue());",
+                                        ": proofStart(each.getValue());",
                                         ": each.getValue().position();")
                                 .run(
                                         SourceHistoryTest.class,
