@@ -230,6 +230,7 @@ final class OfferedSidesTest {
         }
     }
 
+    /** Without {@code allowReturn}, an import of the node would be refused before any conflict. */
     private void erase(ImportedGraph main, boolean isOpen, String label, String key) {
         String id =
                 "MATCH (n:%s) WHERE %s IN [n.town_id, n.region_id] RETURN elementId(n)"
@@ -239,8 +240,14 @@ final class OfferedSidesTest {
                 server.post(
                         main.path("/erase"),
                         isOpen
-                                ? Map.of("type", "Node", "key", main.rows(id).get(0))
-                                : Map.of("type", label, "key", List.of(key))));
+                                ? Map.of(
+                                        "type",
+                                        "Node",
+                                        "key",
+                                        main.rows(id).get(0),
+                                        "allowReturn",
+                                        true)
+                                : Map.of("type", label, "key", List.of(key), "allowReturn", true)));
     }
 
     @ParameterizedTest
