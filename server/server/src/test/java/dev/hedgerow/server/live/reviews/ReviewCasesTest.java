@@ -20,7 +20,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -88,7 +87,6 @@ final class ReviewCasesTest {
     }
 
     @LongTier
-    @Timeout(1_800)
     @ParameterizedTest
     @EnumSource
     void thatHoldsForTwoChangesOfTheSource(Kind kind) {

@@ -39,8 +39,6 @@ final class RemoteModelTest {
             "MATCH (a) OPTIONAL MATCH (a)-[r]->(b) RETURN a.k, a.text, a.name, a.n, type(r), r.w, b.k";
 
     private static final String MIGRATE = "migrate";
-    private static final String BOTH_MIGRATED = "\"_Migration\" \"property\" \"execution\"";
-    private static final String EQUAL_RESULTS_OF_A_MIGRATION = ".* \"n\" \\w+ (\\d+) \\1";
 
     private static final List<List<String>> EDITS =
             List.of(
@@ -147,7 +145,9 @@ final class RemoteModelTest {
                 pair.pulled();
                 var merge = Map.of("from", "main", "into", branch);
                 steps.add("merge main into " + branch);
-                assertSameConflicts(local, merge);
+                assertThat(conflicts(local, pair, merge))
+                        .as("%s", steps)
+                        .isEqualTo(conflicts(origin, model, merge));
                 assertThat(local.post(pair.path("/merge"), merge).code())
                         .isEqualTo(origin.post(model.path("/merge"), merge).code());
             }
@@ -198,30 +198,15 @@ final class RemoteModelTest {
         private void merge(String branch, String review) {
             steps.add("merge " + branch);
             var merge = Map.of("from", branch);
-            assertSameConflicts(origin, merge);
+            assertThat(conflicts(origin, pair, merge))
+                    .as("%s", steps)
+                    .isEqualTo(conflicts(origin, model, merge));
             ok(origin.post(pair.path("/reviews/%s/close".formatted(review)), Map.of()));
             var resolved = Map.of("from", branch, "take", random.nextBoolean() ? "ours" : "theirs");
             assertThat(origin.post(pair.path("/merge"), resolved).code())
                     .as("%s", steps)
                     .isEqualTo(origin.post(model.path("/merge"), resolved).code());
             assertSameRows(origin, "main");
-        }
-
-        /**
-         * A push is an update of its own. So if both sides have executed a migration, which is a
-         * conflict anyway, the equal values that it has computed conflict too.
-         */
-        private void assertSameConflicts(LiveServer server, Map<String, String> merge) {
-            List<String> expected = conflicts(origin, model, merge);
-            var further = new ArrayList<>(conflicts(server, pair, merge));
-            for (String conflict : expected) {
-                assertThat(further).as("%s", steps).contains(conflict);
-                further.remove(conflict);
-            }
-            if (expected.contains(BOTH_MIGRATED)) {
-                further.removeIf(conflict -> conflict.matches(EQUAL_RESULTS_OF_A_MIGRATION));
-            }
-            assertThat(further).as("%s", steps).isEmpty();
         }
 
         private static List<String> conflicts(
