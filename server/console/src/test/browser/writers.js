@@ -304,8 +304,12 @@ await step("cells know their types, and a deletion says what it takes", async ()
     await api("POST", `${path}/schema/apply`, { schema: SCHEMA.replace("credit: I64?", "") });
     await bar.getByText("The graph no longer has Customer.credit").waitFor();
     await button("Discard these values").click();
+    await page.route(/\/(release|query)\?/, (route) => setTimeout(() => route.fallback(), 200));
     await button("Commit to main").click();
     await bar.waitFor({ state: "detached" });
+    // the edits go only when the grid has their values, however slow the answers are
+    assert.equal(await (await cell(row("Bonn"), "vip")).textContent(), "true");
+    await page.unrouteAll({ behavior: "wait" });
     assert.deepEqual(await ask("MATCH (c {name: 'Bob'}) RETURN c.vip"), [[true]]);
     await (await cell(row("Bonn"), "more")).dblclick();
     assert.equal(await grid.getByRole("textbox", { name: "more", exact: true }).inputValue(), more);

@@ -11,7 +11,7 @@ import { own, plain } from "../base/values";
 import { OutcomeUnknown, untilKnown } from "../base/write";
 import { openReview } from "../reviews/propose";
 import { type Edit, isContested, stage, staged } from "./edits";
-import { type Row, type RowType, columns, isEdge, present, propertiesOf, typeNamed } from "./rows";
+import { type Row, type RowType, columns, isEdge, present, propertiesOf, refreshRows, typeNamed } from "./rows";
 import { statement } from "./statement";
 
 const ATTEMPTS = 5;
@@ -120,6 +120,8 @@ export async function settle(graph: string, branch: string): Promise<void> {
         }
         throw error;
     }
+    // without its edits, the grid would show and edit the old values
+    await refreshRows(graph);
     if (isOwn()) {
         stage(graph, branch, { edits: staged(graph, branch).edits.filter((each) => !ids.includes(each.id)) });
     }

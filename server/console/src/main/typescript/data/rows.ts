@@ -1,7 +1,7 @@
 /** The rows of a type. The server filters, sorts and pages them. */
 import { useQuery } from "@tanstack/react-query";
 import type { EdgeType, Json, NodeType, Property, Schema } from "hedgerow-client/api";
-import { graphPath } from "../base/data";
+import { client, graphPath } from "../base/data";
 import { openType } from "../base/input";
 import { request } from "../base/request";
 import { type EdgeCell, type NodeCell, captionProperty, cell, own, plain } from "../base/values";
@@ -235,6 +235,14 @@ export function useRows(
         },
         placeholderData: (before) => (before?.type === type.name ? before : undefined),
     });
+}
+
+/** Waits until the open grid has the rows of the newest commit, or has failed to read them. */
+export async function refreshRows(graph: string): Promise<void> {
+    await client.invalidateQueries({ queryKey: ["release", graph] });
+    // the view asks for the rows when it renders the new commit
+    await new Promise((resolve) => setTimeout(resolve));
+    await client.refetchQueries({ queryKey: ["rows", graph], fetchStatus: "fetching" }, { cancelRefetch: false });
 }
 
 /** Binds `n` to the rows whose keys are in `$keys`. */
