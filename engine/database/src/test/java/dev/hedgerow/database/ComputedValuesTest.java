@@ -14,6 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -89,6 +91,19 @@ final class ComputedValuesTest {
         change.accept(branch("b"));
         merge("a", main);
         return !conflicts(main.merge("b")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"sum, 2", "max, 4", "ours, 4", "manual, 3"})
+    void sideForAllConflictsLeavesWhatAPolicyMerges(String policy, long result) {
+        declare(policy);
+        branch("a", SELL, SELL, ITEM + "SET i.name = 'theirs'");
+        main.run(SELL + ", i.name = 'ours'");
+
+        main.merge("a", MergeOptions.DEFAULT.resolveAll(Conflict.Side.THEIRS));
+
+        assertThat(main.run(READ + ", i.name").rows().getFirst().values())
+                .containsExactly(result, "theirs");
     }
 
     @Test

@@ -499,14 +499,16 @@ final class ThreeWayMerge {
         boolean converts =
                 !(values.ours() instanceof RowConverter.Failed
                         || values.theirs() instanceof RowConverter.Failed);
-        if (choice == null && part.policy() == MergePolicy.SUM) {
+        // What a policy merges is no conflict, so the side for all conflicts does not replace it.
+        boolean followsPolicy = choice == null || !conflicts.isResolved(resolved);
+        if (followsPolicy && part.policy() == MergePolicy.SUM) {
             Optional<Object> sum = sum(row, part, values).flatMap(each -> valid(row, part, each));
             if (sum.isPresent()
                     && (!areEqual(part, values)
                             || sums.areTwoUpdates(row.ref(), part.name(), sides.updates()))) {
                 return sum.get();
             }
-        } else if (choice == null && part.policy() != MergePolicy.MANUAL && converts) {
+        } else if (followsPolicy && part.policy() != MergePolicy.MANUAL && converts) {
             return MergedValue.of(part.policy(), values.ours(), values.theirs());
         }
         conflicts.add(id, choice, () -> conflict(row, part, values));
