@@ -1,5 +1,6 @@
 package dev.hedgerow.graph;
 
+import dev.hedgerow.graph.merge.MigrationRuns;
 import dev.hedgerow.graph.merge.MissingCommits;
 import dev.hedgerow.graph.storage.BranchSnapshot;
 import dev.hedgerow.graph.storage.MigrationRecords;
@@ -9,7 +10,6 @@ import dev.hedgerow.kernel.HedgerowException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * The Cypher migrations whose records a merge or cherry-pick brings into its target. There they
@@ -18,8 +18,8 @@ import java.util.Optional;
 public final class CarriedMigrations {
     private final Graph graph;
 
-    /** The commit of each migration, by its file. */
-    private final Map<String, CommitTimestamp> commits = new LinkedHashMap<>();
+    /** The commit that wrote the record of each migration. */
+    private final Map<Migration, CommitTimestamp> commits = new LinkedHashMap<>();
 
     /** Finds none for an unknown branch, which the merge reports. */
     public CarriedMigrations(Graph graph, MergeRequest merge) {
@@ -39,7 +39,7 @@ public final class CarriedMigrations {
             records.forEach((migration, commit) -> {
                 if (migration.file().endsWith(".cypher")
                         && (!isPick || commit.equals(theirs.layers().head()))) {
-                    commits.put(migration.file(), commit);
+                    commits.put(migration, commit);
                 }
             });
         } catch (HedgerowException e) {
@@ -56,16 +56,17 @@ public final class CarriedMigrations {
     /** The files of the migrations that ran on a state which lacks writes of this target commit. */
     public List<String> stale(CommitTimestamp target) {
         return commits.entrySet().stream()
-                .filter(each -> missesWrites(new ViewAddress.AtCommit(each.getValue()), target))
-                .map(Map.Entry::getKey)
+                .filter(each -> missesWrites(each.getKey(), each.getValue(), target))
+                .map(each -> each.getKey().file())
                 .toList();
     }
 
-    private boolean missesWrites(ViewAddress migration, CommitTimestamp target) {
-        try (var seen = open(migration);
+    private boolean missesWrites(
+            Migration migration, CommitTimestamp record, CommitTimestamp target) {
+        try (var recorded = open(new ViewAddress.AtCommit(record));
                 var ours = open(new ViewAddress.AtCommit(target))) {
-            return MissingCommits.anyWithRows(seen.layers(), ours.layers(), graph.id())
-                    && !changesOnlySchema(migration);
+            var seen = MigrationRuns.result(graph.graphContext, recorded, migration);
+            return MissingCommits.anyWithRows(seen, ours.layers(), graph.id());
         } catch (HedgerowException e) {
             if (e.failure() != Failure.HISTORY_GONE) {
                 throw e;
@@ -73,13 +74,6 @@ public final class CarriedMigrations {
             // Without the history, assume that the migration has missed writes.
             return true;
         }
-    }
-
-    /** True for a migration such as {@code CREATE INDEX}, which the merge applies to all rows. */
-    private boolean changesOnlySchema(ViewAddress migration) {
-        List<Commit> log = graph.log(migration, Optional.empty(), 2);
-        return log.getFirst().counts().total() == 0
-                && log.getFirst().schemaVersion() != log.getLast().schemaVersion();
     }
 
     private BranchSnapshot open(ViewAddress address) {

@@ -183,7 +183,7 @@ record UpdateLog(GraphContext context, Reader now, Function<CommitTimestamp, Rea
         return new CommitTimestamp(update.commit().id().value() - 1);
     }
 
-    private BranchOverlay state(Update update, CommitTimestamp at) {
+    BranchOverlay state(Update update, CommitTimestamp at) {
         return BranchOverlay.of(
                 context, record(update.reader(), update.branch()), past.apply(at), past);
     }

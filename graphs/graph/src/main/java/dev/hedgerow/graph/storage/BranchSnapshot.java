@@ -125,6 +125,11 @@ public final class BranchSnapshot implements AutoCloseable {
         return snapshots.getFirst();
     }
 
+    /** The store at a timestamp. The reader ends with this snapshot. */
+    public Reader past(GraphContext graphContext, CommitTimestamp at) {
+        return keep(snapshots, graphContext.snapshot(at));
+    }
+
     /** The branch's row at this timestamp. */
     public BranchRecord branch() {
         return branch;

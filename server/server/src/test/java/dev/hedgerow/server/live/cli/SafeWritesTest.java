@@ -469,6 +469,12 @@ final class SafeWritesTest {
         ok("review", "open", graph, "early");
         assertThat(run("review", "show", graph, "1")).contains(refusal);
         assertThat(run("review", "merge", graph, "1")).contains("exit", refusal);
+        ok("branch", "create", graph, "detour");
+        ok("merge", graph, "early", "--into", "detour");
+        assertThat(run("merge", graph, "detour")).contains("exit", refusal);
+        ok("review", "close", graph, "1");
+        ok("branch", "delete", graph, "early", "--yes");
+        assertThat(run("merge", graph, "detour")).contains("exit", refusal);
 
         ok("branch", "create", graph, "late");
         ok("query", graph + "@late", "CREATE (:Item {k: 3, price: 4})");
