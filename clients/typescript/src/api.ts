@@ -972,6 +972,8 @@ export interface Delta {
     needsSnapshot: boolean;
     /** All migration records after the commit. Only the first part of a commit that changes them has them. */
     migrations?: AppliedMigration[];
+    /** The number of the one among `migrations` that the commit has run. A merge that brings a migration has none. */
+    ranMigration?: number;
     /** Rows as a load reads them, with the `op` `insert`, `upsert` for a changed row with all its values, or `delete` */
     changes: Row[];
     /** False if the commit continues on the next page */
@@ -2126,6 +2128,8 @@ export interface Patch {
     message: string;
     schema?: string;
     migrations?: AppliedMigration[];
+    /** The number of the one among `migrations` whose changes these are. A merge with another run of it applies them once. */
+    ranMigration?: number;
     /** Strict rows: `insert`, `delete`, or `update` with the changed values. In an open graph, `labels` and `properties` are one value each, and replace the stored one. New nodes come before their relationships. */
     changes: Row[];
     /** False if the commit continues in the next patch */

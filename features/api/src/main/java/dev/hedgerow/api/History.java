@@ -429,6 +429,8 @@ public final class History {
      *     continue after that one.
      * @param migrations all migration records after the commit. Only the first part of a commit
      *     that changes them has them.
+     * @param ranMigration the number of the one among {@code migrations} that the commit has run. A
+     *     merge that brings a migration has none.
      * @param changes rows as a load reads them, with the {@code op} {@code insert}, {@code upsert}
      *     for a changed row with all its values, or {@code delete}
      * @param last false if the commit continues on the next page
@@ -442,6 +444,7 @@ public final class History {
             Optional<String> schema,
             boolean needsSnapshot,
             Optional<List<AppliedMigration>> migrations,
+            Optional<Long> ranMigration,
             @Constraint(elements = Row.class) List<Map<String, @Nullable Object>> changes,
             boolean last) {}
 
@@ -450,6 +453,8 @@ public final class History {
      * author is the caller.
      *
      * @param message that of the first patch is the message for the review
+     * @param ranMigration the number of the one among {@code migrations} whose changes these are. A
+     *     merge with another run of it applies them once.
      * @param changes strict rows: {@code insert}, {@code delete}, or {@code update} with the
      *     changed values. In an open graph, {@code labels} and {@code properties} are one value
      *     each, and replace the stored one. New nodes come before their relationships.
@@ -462,6 +467,7 @@ public final class History {
             String message,
             Optional<String> schema,
             Optional<List<AppliedMigration>> migrations,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<Long> ranMigration,
             @Constraint(elements = Row.class) List<Map<String, @Nullable Object>> changes,
             boolean last,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> computed) {}

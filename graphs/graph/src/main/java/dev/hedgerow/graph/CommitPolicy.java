@@ -1,7 +1,8 @@
 package dev.hedgerow.graph;
 
+import static dev.hedgerow.graph.Commit.Derivation.NONE;
+
 import dev.hedgerow.kernel.CommitTimestamp;
-import dev.hedgerow.kernel.ValueMap;
 import dev.hedgerow.store.Transaction;
 import java.util.List;
 import java.util.Optional;
@@ -19,14 +20,14 @@ import java.util.function.Consumer;
  * @param origin names the commit of a clone's origin that the write repeats. Such a write retires
  *     no ids, because the origin lists those as rows. Never compare it with a local timestamp.
  * @param migration the migration that the commit records
- * @param computed see {@link Commit.Derivation#computed}
+ * @param derivation what merges need to know about the commit
  */
 public record CommitPolicy(
         Consumer<Transaction> condition,
         boolean isSource,
         Optional<Commit.Provenance> origin,
         Optional<Step> migration,
-        Set<String> computed) {
+        Commit.Derivation derivation) {
     /**
      * No condition: for a program, the server itself, and an operation that checks its own rights.
      */
@@ -46,12 +47,12 @@ public record CommitPolicy(
     public record Step(String branch, List<Migration> earlier, Migration next) {}
 
     public static CommitPolicy of(Consumer<Transaction> condition) {
-        return new CommitPolicy(condition, false, Optional.empty(), Optional.empty(), Set.of());
+        return new CommitPolicy(condition, false, Optional.empty(), Optional.empty(), NONE);
     }
 
     /** For the source of a graph, whose condition also writes its checkpoint. */
     public static CommitPolicy ofSource(Consumer<Transaction> condition) {
-        return new CommitPolicy(condition, true, Optional.empty(), Optional.empty(), Set.of());
+        return new CommitPolicy(condition, true, Optional.empty(), Optional.empty(), NONE);
     }
 
     /**
@@ -65,23 +66,28 @@ public record CommitPolicy(
                 true,
                 Optional.of(Commit.Provenance.ofOrigin(origin, author)),
                 Optional.empty(),
-                Set.of());
+                NONE);
     }
 
     /** Adds a condition, which runs after the present ones. */
     public CommitPolicy and(Consumer<Transaction> next) {
-        return new CommitPolicy(condition.andThen(next), isSource, origin, migration, computed);
+        return new CommitPolicy(condition.andThen(next), isSource, origin, migration, derivation);
     }
 
     /** For a write that has computed these properties from their old values. */
     public CommitPolicy computing(Set<String> properties) {
         return properties.isEmpty()
                 ? this
-                : new CommitPolicy(
-                        condition, isSource, origin, migration, ValueMap.setOf(properties));
+                : with(new Commit.Derivation(properties, derivation.identity()));
+    }
+
+    /** For a write that repeats a commit of another graph, which had this derivation. */
+    public CommitPolicy with(Commit.Derivation other) {
+        return new CommitPolicy(condition, isSource, origin, migration, other);
     }
 
     CommitPolicy recording(Step next) {
-        return new CommitPolicy(condition, isSource, origin, Optional.of(next), computed);
+        var migrating = new Commit.Derivation(derivation.computed(), next.next().identity());
+        return new CommitPolicy(condition, isSource, origin, Optional.of(next), migrating);
     }
 }

@@ -132,6 +132,7 @@ public final class FeedResource {
                 part.migration().map(Feed.Migration::text),
                 part.migration().filter(Feed.Migration::needsSnapshot).isPresent(),
                 part.records(),
+                part.records().flatMap(part.commit().derivation()::migrationAmong),
                 part.rows().stream().map(JsonRows::write).toList(),
                 part.isLast());
     }

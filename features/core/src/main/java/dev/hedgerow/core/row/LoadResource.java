@@ -25,6 +25,7 @@ import dev.hedgerow.files.MigrationLine;
 import dev.hedgerow.files.Parquet;
 import dev.hedgerow.files.RowSource;
 import dev.hedgerow.files.Times;
+import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.CommitPolicy;
 import dev.hedgerow.graph.ExportedMigrations;
 import dev.hedgerow.graph.Graph;
@@ -243,19 +244,19 @@ public final class LoadResource {
 
     /** Loads inputs as one atomic commit. */
     public WriteResult load(Principal principal, String graph, Load load) {
-        return load(principal, graph, load, Set.of());
+        return load(principal, graph, load, Commit.Derivation.NONE);
     }
 
-    /** Loads inputs as one commit, in which some properties were computed from their old values. */
-    public WriteResult load(Principal principal, String graph, Load load, Set<String> computed) {
+    /** Loads inputs as one commit, which repeats one of another graph with this derivation. */
+    public WriteResult load(
+            Principal principal, String graph, Load load, Commit.Derivation derivation) {
         Graph open = authorizer.commit(principal, LOAD_ROWS, graph, load.branch());
         WriteOutcome.Committed committed =
                 write(
                         principal,
                         open,
                         load,
-                        (policy, request) ->
-                                open.load(policy.computing(computed), request).orThrow());
+                        (policy, request) -> open.load(policy.with(derivation), request).orThrow());
         return warmAndReport(open, load, committed);
     }
 

@@ -2,6 +2,7 @@ package dev.hedgerow.sources.clone;
 
 import dev.hedgerow.files.JsonRows;
 import dev.hedgerow.files.Row;
+import dev.hedgerow.graph.Commit;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.Schema;
@@ -10,7 +11,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -83,7 +83,7 @@ record Delta(
                         Optional.empty(),
                         List.copyOf(last.values()),
                         true,
-                        Set.of()));
+                        Commit.Derivation.NONE));
     }
 
     private static List<?> key(Row row, Schema schema) {

@@ -4,6 +4,8 @@ import dev.hedgerow.exports.Manifest;
 import dev.hedgerow.files.JsonRows;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.SourceLocation;
+import dev.hedgerow.graph.Commit;
+import dev.hedgerow.graph.Migration;
 import dev.hedgerow.kernel.AppliedMigration;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -20,7 +22,8 @@ import java.util.stream.Collectors;
  * @param schema the whole text, if it changes
  * @param migrations all records, if they change
  * @param isLast false if the commit continues in the next patch
- * @param computed in a push, the properties that were computed from their old values
+ * @param derivation has the identity of the migration that the commit has run, and in a push the
+ *     properties that were computed from their old values
  */
 record Patch(
         String message,
@@ -28,10 +31,17 @@ record Patch(
         Optional<List<AppliedMigration>> migrations,
         List<Row> rows,
         boolean isLast,
-        Set<String> computed) {
+        Commit.Derivation derivation) {
     /** The members of its JSON. */
     static final Set<String> FIELDS =
-            Set.of("message", "schema", "migrations", "changes", "last", "computed");
+            Set.of(
+                    "message",
+                    "schema",
+                    "migrations",
+                    "ranMigration",
+                    "changes",
+                    "last",
+                    "computed");
 
     /** The parts of one commit, which is 200 million rows. */
     private static final int PARTS_MAX = 20_000;
@@ -44,17 +54,33 @@ record Patch(
         for (Untrusted each : json.get("changes").items()) {
             rows.add(JsonRows.read(new SourceLocation(place, rows.size() + 1L), each.members()));
         }
-        return new Patch(
-                json.get("message").text(4_096),
-                json.find("schema").map(each -> each.text(Manifest.BYTES_MAX)),
+        Optional<List<AppliedMigration>> records =
                 json.find("migrations")
-                        .map(all -> all.items().stream().map(Patch::migration).toList()),
-                rows,
-                json.get("last").as(Boolean.class),
+                        .map(all -> all.items().stream().map(Patch::migration).toList());
+        Set<String> computed =
                 json.find("computed").stream()
                         .flatMap(all -> all.items().stream())
                         .map(name -> name.as(String.class))
-                        .collect(Collectors.toSet()));
+                        .collect(Collectors.toSet());
+        long identity =
+                json.find("ranMigration")
+                        .map(number -> identity(number.as(Long.class), records.orElse(List.of())))
+                        .orElse(0L);
+        return new Patch(
+                json.get("message").text(4_096),
+                json.find("schema").map(each -> each.text(Manifest.BYTES_MAX)),
+                records,
+                rows,
+                json.get("last").as(Boolean.class),
+                new Commit.Derivation(computed, identity));
+    }
+
+    private static long identity(long number, List<AppliedMigration> records) {
+        return records.stream()
+                .filter(each -> each.number() == number)
+                .findFirst()
+                .map(each -> Migration.of(each).identity())
+                .orElseThrow(() -> Untrusted.damaged("a commit has run an unlisted migration"));
     }
 
     private static AppliedMigration migration(Untrusted json) {

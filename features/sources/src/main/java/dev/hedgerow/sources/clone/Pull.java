@@ -297,7 +297,8 @@ final class Pull {
 
     /** Repeats a commit on a temporary branch, where blame finds its author. */
     private void apply(String branch, Delta first) {
-        var _ = apply(writer(CommitPolicy.ofPull(first.commit(), first.author()), branch), first);
+        CommitPolicy policy = CommitPolicy.ofPull(first.commit(), first.author());
+        var _ = apply(writer(policy.with(first.patch().derivation()), branch), first);
     }
 
     private Counts apply(BranchWriter branch, Delta first) {
@@ -306,7 +307,6 @@ final class Pull {
                 .ifPresent(text ->
                         branch.changeSchema(
                                 Schemas.parse("the origin's schema", text), first.actor()));
-        patch.migrations().ifPresent(all -> branch.replaceMigrations(all, first.actor()));
         Iterator<Row> rows =
                 patch.rows(() -> {
                     Delta next = take();
@@ -316,12 +316,16 @@ final class Pull {
                     }
                     return next.patch();
                 });
-        return branch.load(
-                List.of(RowSource.of("feed", rows)),
-                LoadRequest.Mode.MERGE,
-                first.actor(),
-                patch.message(),
-                0);
+        Counts loaded =
+                branch.load(
+                        List.of(RowSource.of("feed", rows)),
+                        LoadRequest.Mode.MERGE,
+                        first.actor(),
+                        patch.message(),
+                        0);
+        // Of the commits with a migration's identity, merges take the first for its update.
+        patch.migrations().ifPresent(all -> branch.replaceMigrations(all, first.actor()));
+        return loaded;
     }
 
     /**

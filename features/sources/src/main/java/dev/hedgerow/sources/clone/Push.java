@@ -6,8 +6,10 @@ import dev.hedgerow.core.Core;
 import dev.hedgerow.core.route.Call;
 import dev.hedgerow.core.route.Progress;
 import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.CarriedMigrations;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
@@ -169,6 +171,7 @@ final class Push {
             throw cannot(
                     "it has merged main since its last push. Start a new review with --replace");
         }
+        requireCurrentMigrations(base);
         String message =
                 request.message()
                         .orElseGet(() ->
@@ -183,6 +186,18 @@ final class Push {
             throw cannot("it has no changes");
         }
         return send(attempt, body);
+    }
+
+    /** The origin takes the base of a push for the state on which its migrations ran. */
+    private void requireCurrentMigrations(CommitTimestamp base) {
+        MergeRequest merge = MergeRequest.of(local.name(), Branch.MAIN, local.actor());
+        List<String> stale = new CarriedMigrations(graph, merge).stale(base);
+        if (!stale.isEmpty()) {
+            throw HedgerowException.of(
+                    Failure.CHECK_FAILED,
+                    "Cannot push '%s': the migration %s has missed newer rows of main, which the branch has merged since. Apply it on a new branch, and push that"
+                            .formatted(local.name(), stale.getFirst()));
+        }
     }
 
     /** Its first line is the message of all pushed rows, so it must not be that of only some. */

@@ -38,7 +38,7 @@ final class PushBody {
 
     private static final long BYTES_MAX = 64 << 20;
 
-    /** The states next to schema changes at which a push is split. */
+    /** The most states at which a push is split. */
     private static final int STOPS_MAX = 40;
 
     private final ResourceAccount account = ResourceAccount.current();
@@ -46,7 +46,6 @@ final class PushBody {
     private final Graph graph;
     private final String message;
     private final boolean hasSeed;
-    private List<String> computed = List.of();
     private long bytes;
     private long rows;
 
@@ -70,7 +69,7 @@ final class PushBody {
     /** Without changes, one patch has this message. */
     byte[] encode(String otherwise) {
         if (isEmpty()) {
-            write(otherwise, Optional.empty(), Optional.empty(), List.of(), true);
+            write(new Head(otherwise), List.of(), true);
         }
         return lines.toByteArray();
     }
@@ -78,16 +77,11 @@ final class PushBody {
     /**
      * Adds the commits that lead from one state to another. Rows and schema changes keep their
      * order, because a constraint can need earlier rows, and a default fills only those of its
-     * time.
+     * time. A migration stays a commit of its own, so that a merge recognizes it.
      *
      * @param commits the log up to the second state, oldest first
      */
     void add(ViewAddress from, ViewAddress.AtTimestamp to, List<Commit> commits) {
-        computed =
-                Commit.Derivation.squashed(commits.stream().map(Commit::derivation).toList())
-                        .stream()
-                        .sorted()
-                        .toList();
         Schema reached = read(from, GraphView::schema);
         Schema last = read(to, GraphView::schema);
         Schemas.compare(reached, last).stream()
@@ -102,20 +96,32 @@ final class PushBody {
                         .filter(i -> commits.get(i).mergeParent().isPresent())
                         .max()
                         .orElse(0);
-        var stops = new ArrayList<>(List.of(from));
-        for (int i = first; i < commits.size() - 1 && stops.size() < STOPS_MAX; i++) {
+        ViewAddress start = from;
+        int added = 0;
+        for (int i = first, stops = 1; i < commits.size() - 1 && stops < STOPS_MAX; i++) {
             Schema next = graph.schema(commits.get(i).schemaVersion());
-            if (next.version() != commits.get(i + 1).schemaVersion()
+            if (staysApart(commits.get(i), commits.get(i + 1))
                     && keepsValues(reached, next)
                     && keepsValues(next, last)) {
-                stops.add(new ViewAddress.AtTimestamp(to.branch(), commits.get(i).id()));
+                var stop = new ViewAddress.AtTimestamp(to.branch(), commits.get(i).id());
+                addAsOne(start, stop, commits.subList(added, i + 1));
+                start = stop;
+                added = i + 1;
                 reached = next;
+                stops++;
             }
         }
-        stops.add(to);
-        for (int i = 1; i < stops.size(); i++) {
-            add(stops.get(i - 1), stops.get(i));
-        }
+        addAsOne(start, to, commits.subList(added, commits.size()));
+    }
+
+    private static boolean staysApart(Commit earlier, Commit later) {
+        return earlier.schemaVersion() != later.schemaVersion()
+                || changesMigrations(earlier)
+                || changesMigrations(later);
+    }
+
+    private static boolean changesMigrations(Commit commit) {
+        return commit.counts().of(Schema.MIGRATION.name()).total() > 0;
     }
 
     private static boolean keepsValues(Schema before, Schema after) {
@@ -132,7 +138,7 @@ final class PushBody {
                         .formatted(step));
     }
 
-    private void add(ViewAddress from, ViewAddress to) {
+    private void addAsOne(ViewAddress from, ViewAddress to, List<Commit> commits) {
         Schema before = read(from, GraphView::schema);
         Schema after = read(to, GraphView::schema);
         List<SchemaStep> steps = Schemas.compare(before, after);
@@ -152,14 +158,22 @@ final class PushBody {
         Optional<List<AppliedMigration>> records =
                 Optional.of(read(to, GraphView::migrations))
                         .filter(each -> !each.equals(read(from, GraphView::migrations)));
+        List<Commit.Derivation> derivations = commits.stream().map(Commit::derivation).toList();
+        var head =
+                new Head(
+                        message,
+                        text,
+                        records,
+                        records.filter(_ -> commits.size() == 1)
+                                .flatMap(all -> derivations.getFirst().migrationAmong(all)),
+                        Commit.Derivation.squashed(derivations).stream().sorted().toList());
         List<String> changes = changes(from, to, after);
         var part = new ArrayList<String>();
         long size = 0;
         for (String each : changes) {
             if (size > PART_BYTES) {
-                write(message, text, records, part, false);
-                text = Optional.empty();
-                records = Optional.empty();
+                write(head, part, false);
+                head = new Head(message);
                 part.clear();
                 size = 0;
             }
@@ -167,7 +181,7 @@ final class PushBody {
             size += each.length();
         }
         if (text.isPresent() || records.isPresent() || !part.isEmpty()) {
-            write(message, text, records, part, true);
+            write(head, part, true);
         }
         rows += changes.size();
     }
@@ -220,17 +234,30 @@ final class PushBody {
         return new String(json, StandardCharsets.UTF_8);
     }
 
-    private void write(
-            String text,
+    /** The fields of a {@link History.Patch} that only the first one of a commit needs. */
+    private record Head(
+            String message,
             Optional<String> schema,
             Optional<List<AppliedMigration>> records,
-            List<String> changes,
-            boolean isLast) {
+            Optional<Long> ranMigration,
+            List<String> computed) {
+        Head(String message) {
+            this(message, Optional.empty(), Optional.empty(), Optional.empty(), List.of());
+        }
+    }
+
+    private void write(Head head, List<String> changes, boolean isLast) {
         ObjectNode patch =
                 JsonMapper.shared()
                         .valueToTree(
                                 new History.Patch(
-                                        text, schema, records, List.of(), isLast, computed));
+                                        head.message(),
+                                        head.schema(),
+                                        head.records(),
+                                        head.ranMigration(),
+                                        List.of(),
+                                        isLast,
+                                        head.computed()));
         // The rows are kept as text, which needs a fraction of the memory of their values.
         patch.putRawValue("changes", new RawValue("[" + String.join(",", changes) + "]"));
         lines.writeBytes(JsonMapper.shared().writeValueAsBytes(patch));

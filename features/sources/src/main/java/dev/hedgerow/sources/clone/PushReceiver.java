@@ -437,7 +437,7 @@ final class PushReceiver {
                                             LoadRequest.Mode.MERGE,
                                             Optional.empty(),
                                             true),
-                                    first.computed());
+                                    first.derivation());
         }
         first.migrations()
                 .ifPresent(records -> {
@@ -450,7 +450,10 @@ final class PushReceiver {
                                             id,
                                             branch);
                     graph.replaceMigrations(
-                            core.authorizer().guard(caller, graph, branch).ofRows(),
+                            core.authorizer()
+                                    .guard(caller, graph, branch)
+                                    .ofRows()
+                                    .with(first.derivation()),
                             branch,
                             records,
                             caller.actor());

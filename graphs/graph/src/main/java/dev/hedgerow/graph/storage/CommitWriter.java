@@ -68,22 +68,11 @@ public record CommitWriter(GraphContext context, Transaction tx, BranchKeys spac
                 .map(ref -> new ChangedKey(Change.Kind.INSERTED, ref));
     }
 
-    /**
-     * Adds the commit's derivation. A migration has the same identity on every branch, so that
-     * merges apply its update once.
-     */
+    /** A merge brings its own derivation in its head. */
     private static Head withDerivation(Head head, CommitPolicy policy) {
-        if (policy.migration().isEmpty() && policy.computed().isEmpty()) {
-            return head;
-        }
-        long identity =
-                policy.migration()
-                        .map(step ->
-                                IdempotencyRecord.digestOf(
-                                        step.next().number(), step.next().checksum()))
-                        .map(digest -> ByteBuffer.wrap(digest).getLong() >>> 1)
-                        .orElse(0L);
-        return head.with(new Commit.Derivation(policy.computed(), identity));
+        return policy.derivation().equals(Commit.Derivation.NONE)
+                ? head
+                : head.with(policy.derivation());
     }
 
     private void append(Head head, Counts counts, @Nullable Object changes) {

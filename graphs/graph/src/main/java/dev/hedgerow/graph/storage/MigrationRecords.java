@@ -139,12 +139,7 @@ public final class MigrationRecords {
         for (AppliedMigration each : records) {
             AppliedMigration old = stale.remove(each.number());
             if (!each.equals(old)) {
-                Ref ref =
-                        put(
-                                tx,
-                                state.space(),
-                                new Migration(each.number(), each.file(), each.checksum()),
-                                each.execution());
+                Ref ref = put(tx, state.space(), Migration.of(each), each.execution());
                 changed.add(
                         new ChangedKey(
                                 old == null ? Change.Kind.INSERTED : Change.Kind.UPDATED, ref));

@@ -3539,6 +3539,7 @@ components:
         schema: {type: string, description: "The text of the new schema, with `@rename_from` for what the commit renames. Only the first part of a commit that creates the graph or changes its schema has it."}
         needsSnapshot: {type: boolean, description: "True in the first part of a commit that changes values which neither its schema nor its changes express, as a conversion does. Export this or a later commit, and continue after that one."}
         migrations: {type: array, items: {$ref: "#/components/schemas/AppliedMigration"}, description: "All migration records after the commit. Only the first part of a commit that changes them has them."}
+        ranMigration: {type: integer, description: "The number of the one among `migrations` that the commit has run. A merge that brings a migration has none."}
         changes: {type: array, items: {$ref: "#/components/schemas/Row"}, description: "Rows as a load reads them, with the `op` `insert`, `upsert` for a changed row with all its values, or `delete`"}
         last: {type: boolean, description: "False if the commit continues on the next page"}
     Diff:
@@ -4496,6 +4497,7 @@ components:
         message: {type: string, description: "That of the first patch is the message for the review"}
         schema: {type: string}
         migrations: {type: array, items: {$ref: "#/components/schemas/AppliedMigration"}}
+        ranMigration: {type: integer, description: "The number of the one among `migrations` whose changes these are. A merge with another run of it applies them once."}
         changes: {type: array, items: {$ref: "#/components/schemas/Row"}, description: "Strict rows: `insert`, `delete`, or `update` with the changed values. In an open graph, `labels` and `properties` are one value each, and replace the stored one. New nodes come before their relationships."}
         last: {type: boolean, description: "False if the commit continues in the next patch"}
         computed: {type: array, items: {type: string}, description: "The properties that the commit has computed from their old values, or `*` for all. An equal change of them on another branch is then a conflict. That of its first patch counts."}

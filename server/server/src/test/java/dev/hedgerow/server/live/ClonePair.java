@@ -195,6 +195,19 @@ public record ClonePair(LiveServer origin, LiveServer local, String name, Kind k
         ok(query(branch, cypher));
     }
 
+    /** Merges a review of the origin as it is now. */
+    public Answer merge(String review) {
+        String path = path("/reviews/" + review);
+        Answer seen = origin.get(path);
+        return origin.post(
+                path + "/merge",
+                Map.of(
+                        "ifFrom",
+                        seen.text("commit"),
+                        "ifResolutions",
+                        seen.json().at("/effect/resolutions")));
+    }
+
     public Answer push(String branch, Map<String, ?> fields) {
         Map<String, Object> body = prepared(fields);
         body.put("branch", branch);

@@ -109,18 +109,6 @@ final class PushTest {
                 .toList();
     }
 
-    private static Answer merge(ClonePair pair, String review) {
-        String path = pair.path("/reviews/" + review);
-        Answer seen = origin.get(path);
-        return origin.post(
-                path + "/merge",
-                Map.of(
-                        "ifFrom",
-                        seen.text("commit"),
-                        "ifResolutions",
-                        seen.json().at("/effect/resolutions")));
-    }
-
     @ParameterizedTest
     @EnumSource(names = {"TYPED", "OPEN"})
     void pushBringsNoErasedNodeBack(Kind kind) {
@@ -142,7 +130,7 @@ final class PushTest {
         var _ = pair.pulled();
         pair.branch("less", "MATCH (a:Old)-[r]->() REMOVE a:Old, a.n, r.w");
 
-        ok(merge(pair, ok(pair.push("less", Map.of())).text("review")));
+        ok(pair.merge(ok(pair.push("less", Map.of())).text("review")));
 
         var _ = pair.pulled();
         assertThat(pair.rows("main", "MATCH (a)-[r:Holds]->() RETURN labels(a), keys(a), keys(r)"))
@@ -157,7 +145,7 @@ final class PushTest {
         var _ = pair.pulled();
         pair.branch("sale", "CREATE (:Item {k: 90, n: -1})");
 
-        Answer merged = merge(pair, ok(pair.push("sale", Map.of())).text("review"));
+        Answer merged = pair.merge(ok(pair.push("sale", Map.of())).text("review"));
         assertThat(merged.code()).isEqualTo("check_failed");
 
         ok(
@@ -181,7 +169,7 @@ final class PushTest {
         ClonePair pair = cloned(kind);
         pair.branch("mia/a", "CREATE (:Note {text: 'mine'})");
         String review = ok(pair.push("mia/a", as("mia"))).text("review");
-        ok(merge(pair, review));
+        ok(pair.merge(review));
         var _ = pair.pulled();
 
         Answer merged = local.post(pair.path("/merge"), Map.of("from", "main", "into", "mia/a"));
@@ -201,7 +189,7 @@ final class PushTest {
         pair.branch("apart", "CREATE (:Note {text: 'other'})");
         pair.branch("mia/a", "CREATE (:Note {text: 'mine'})");
         ok(local.post(pair.path("/branches"), Map.of("name", "fork", "from", "mia/a")));
-        ok(merge(pair, ok(pair.push("mia/a", as("mia"))).text("review")));
+        ok(pair.merge(ok(pair.push("mia/a", as("mia"))).text("review")));
         var _ = pair.pulled();
         pair.branch("fresh", "CREATE (:Note {text: 'later'})");
 
@@ -228,7 +216,7 @@ final class PushTest {
         pair.branch("mia/a", "CREATE (:Note {text: 'mine'})");
         String review = ok(pair.push("mia/a", as("mia"))).text("review");
         if (isMerged) {
-            ok(merge(pair, review));
+            ok(pair.merge(review));
         }
         pair.write("CREATE (:Note {text: 'theirs'})");
         ok(published.pull(Map.of("address", pair.publication().toString())));
@@ -252,7 +240,7 @@ final class PushTest {
                 origin.cypher(
                         origin.token(), pair.name(), "main", "MERGE (i:Item {k: 1}) SET i.n = 77"));
 
-        Answer merged = merge(pair, ok(pair.push("count", Map.of())).text("review"));
+        Answer merged = pair.merge(ok(pair.push("count", Map.of())).text("review"));
 
         assertThat(merged.code()).isEqualTo("merge_conflict");
     }
@@ -287,7 +275,7 @@ final class PushTest {
                 }
             }
             reviews.forEach((branch, review) -> {
-                Answer merged = merge(pair, review);
+                Answer merged = pair.merge(review);
                 Answer expected = origin.post(model.path("/merge"), Map.of("from", branch));
                 assertThat(merged.code()).as("%s%n%s", merged, expected).isEqualTo(expected.code());
             });
@@ -321,7 +309,7 @@ final class PushTest {
         assertThat(pair.push("mia/a", mia).code()).isEqualTo("merge_conflict");
         assertThat(rows(origin, pair.name(), "mia/a").toString()).doesNotContain("again");
         ok(pair.query("mia/a", "MATCH (i:Item {k: 1}) SET i.name = 'corrected'"));
-        ok(merge(pair, ok(pair.push("mia/a", mia)).text("review")));
+        ok(pair.merge(ok(pair.push("mia/a", mia)).text("review")));
         assertThat(rows(origin, pair.name(), "main")).isEqualTo(rows(local, pair.name(), "mia/a"));
     }
 
@@ -331,7 +319,7 @@ final class PushTest {
         ClonePair pair = cloned(kind);
         pair.branch("a", "CREATE (:Note {text: 'once'})");
         assertThat(pair.push("a", as("mia")).code()).isEqualTo("forbidden");
-        ok(merge(pair, ok(pair.push("a", Map.of())).text("review")));
+        ok(pair.merge(ok(pair.push("a", Map.of())).text("review")));
         ok(local.post(pair.path("/branches"), Map.of("name", "fork", "from", "a")));
         pair.branch("merger", "CREATE (:Item {k: 9})");
         ok(local.post(pair.path("/merge"), Map.of("from", "a", "into", "merger")));
@@ -389,7 +377,7 @@ final class PushTest {
         ok(pair.push("mia/a", as("mia")));
         pair.apply(local, "mia/a", added.replace("v: Vector(1536)?", ""));
         assertThat(pair.push("mia/a", as("mia")).body()).contains("only add to the schema");
-        ok(merge(pair, "1"));
+        ok(pair.merge("1"));
         pair.pulled();
         assertThat(pair.rows("main", "MATCH (n:Note)-->(i) RETURN n.stars, i.title"))
                 .isEqualTo("[[null,\"mine\"]]");
@@ -404,7 +392,7 @@ final class PushTest {
         pair.erase(1);
         assertThat(pair.push("a", Map.of()).code()).isEqualTo("rows_invalid");
         assertThat(origin.get(pair.path("/branches/a")).status()).isEqualTo(404);
-        ok(merge(pair, ok(pair.push("b", Map.of())).text("review")));
+        ok(pair.merge(ok(pair.push("b", Map.of())).text("review")));
         assertThat(rows(origin, pair.name(), "main").toString()).doesNotContain("item 1");
     }
 
@@ -547,7 +535,7 @@ final class PushTest {
                                 "ifFrom",
                                 origin.get(review).text("commit"))));
         ok(pair.query("mia/a", "CREATE (:Note {text: 'better'})"));
-        ok(merge(pair, ok(pair.push("mia/a", as("mia"))).text("review")));
+        ok(pair.merge(ok(pair.push("mia/a", as("mia"))).text("review")));
         assertThat(rows(origin, pair.name(), "main").toString())
                 .contains("better")
                 .doesNotContain("unwanted");
@@ -634,7 +622,7 @@ final class PushTest {
 
         assertThat(origin.get(pair.path("/reviews/1")).body())
                 .contains("1_cents.cypher counts as applied", "Push 2 commits of mia/a");
-        ok(merge(pair, "1"));
+        ok(pair.merge("1"));
         pair.migrate(origin, "main");
         pair.pulled();
         assertThat(pair.rows("main", "MATCH (i:Item {k: 1}) RETURN i.n")).isEqualTo("[[400]]");
@@ -701,7 +689,7 @@ final class PushTest {
                                 "Idempotency-Key",
                                 "push-" + k);
         String commit = ok(push.apply(7)).text("commit");
-        ok(merge(pair, "1"));
+        ok(pair.merge("1"));
         assertThat(ok(push.apply(8)).text("review")).isEqualTo("2");
 
         assertThat(ok(push.apply(7)).body())

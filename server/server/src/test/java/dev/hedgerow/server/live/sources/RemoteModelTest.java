@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -119,7 +120,7 @@ final class RemoteModelTest {
                 String branch = user + "/r" + round;
                 List.of(pair, model)
                         .forEach(each -> each.branch(branch, "CREATE (:Note {text: 'start'})"));
-                reviews.put(branch, work(branch, token));
+                work(branch, token).ifPresent(review -> reviews.put(branch, review));
             });
             for (int i = random.nextInt(3); i > 0; i--) {
                 edit(origin, "main");
@@ -135,8 +136,8 @@ final class RemoteModelTest {
             assertSameRows(local, "main");
         }
 
-        /** Edits a branch and pushes it twice, and returns its review. */
-        private String work(String branch, Map<String, Object> token) {
+        /** Edits a branch and pushes it twice. Returns its review, unless it must not merge. */
+        private Optional<String> work(String branch, Map<String, Object> token) {
             if (random.nextBoolean()) {
                 // The clone's own merge joins what both have created, and must find the same
                 // conflicts.
@@ -156,10 +157,18 @@ final class RemoteModelTest {
                 edit(local, branch);
                 edit(local, branch);
                 steps.add("push " + branch);
-                review = ok(pair.push(branch, token)).text("review");
+                Answer pushed = pair.push(branch, token);
+                if (pushed.code().equals("check_failed")) {
+                    // The clone refuses early what the merge refuses in one graph.
+                    assertThat(origin.post(model.path("/merge"), Map.of("from", branch)).body())
+                            .as("%s", steps)
+                            .contains("has missed newer rows of main");
+                    return Optional.empty();
+                }
+                review = ok(pushed).text("review");
                 assertSameRows(origin, branch);
             }
-            return review;
+            return Optional.of(review);
         }
 
         private void edit(LiveServer server, String branch) {
