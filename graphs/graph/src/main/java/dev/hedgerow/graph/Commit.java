@@ -1,6 +1,5 @@
 package dev.hedgerow.graph;
 
-import dev.hedgerow.kernel.AppliedMigration;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -102,14 +101,6 @@ public record Commit(
             return commits.stream().allMatch(each -> each.computed.equals(names))
                     ? names
                     : mixed(names);
-        }
-
-        /** The number of the migration among these that the commit has run. */
-        public Optional<Long> migrationAmong(List<AppliedMigration> records) {
-            return records.stream()
-                    .filter(each -> Migration.of(each).identity() == identity)
-                    .map(AppliedMigration::number)
-                    .findFirst();
         }
 
         /** Whether the commit has computed the property in every row in which it has set it. */

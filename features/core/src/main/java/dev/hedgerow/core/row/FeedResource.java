@@ -19,6 +19,7 @@ import dev.hedgerow.files.JsonRows;
 import dev.hedgerow.graph.Feed;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
+import dev.hedgerow.graph.Migration;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.schema.Schema;
@@ -132,7 +133,7 @@ public final class FeedResource {
                 part.migration().map(Feed.Migration::text),
                 part.migration().filter(Feed.Migration::needsSnapshot).isPresent(),
                 part.records(),
-                part.records().flatMap(part.commit().derivation()::migrationAmong),
+                part.records().flatMap(all -> Migration.ranBy(part.commit(), all)),
                 part.rows().stream().map(JsonRows::write).toList(),
                 part.isLast());
     }

@@ -8,6 +8,7 @@ import dev.hedgerow.graph.ClonedGraphs;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
+import dev.hedgerow.graph.Migration;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.AppliedMigration;
 import dev.hedgerow.kernel.Failure;
@@ -165,7 +166,7 @@ final class PushBody {
                         text,
                         records,
                         records.filter(_ -> commits.size() == 1)
-                                .flatMap(all -> derivations.getFirst().migrationAmong(all)),
+                                .flatMap(all -> Migration.ranBy(commits.getFirst(), all)),
                         Commit.Derivation.squashed(derivations).stream().sorted().toList());
         List<String> changes = changes(from, to, after);
         var part = new ArrayList<String>();
