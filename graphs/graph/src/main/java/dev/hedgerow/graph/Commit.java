@@ -76,6 +76,9 @@ public record Commit(
         private static final int NAMES_MAX = 100;
         private static final int CHARACTERS_MAX = 4_096;
 
+        /** For commits that were not read: any equal change of their rows is a conflict. */
+        public static final Derivation UNKNOWN = new Derivation(Set.of(ALL, MIXED), 0);
+
         public Derivation {
             computed =
                     computed.size() > NAMES_MAX

@@ -17,6 +17,7 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.sources.clone.PushedBranch.Attempt;
 import dev.hedgerow.sources.clone.PushedBranch.Round;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -97,12 +98,23 @@ final class Push {
                 Failure.WRONG_STATE, "Cannot push '%s': %s".formatted(local.name(), reason));
     }
 
-    /** The newest local commits after a timestamp, oldest first. */
+    /**
+     * The newest local commits after a timestamp, oldest first. If there can be more, the first one
+     * stands for them, and so can have computed any property.
+     */
     private List<Commit> commitsAfter(CommitTimestamp after) {
-        return graph.log(local.name(), Optional.empty(), COMMITS_MAX).stream()
-                .takeWhile(each -> each.id().isAfter(after) && !each.branch().equals(Branch.MAIN))
-                .toList()
-                .reversed();
+        var commits =
+                new ArrayList<>(
+                        graph.log(local.name(), Optional.empty(), COMMITS_MAX).stream()
+                                .takeWhile(each ->
+                                        each.id().isAfter(after)
+                                                && !each.branch().equals(Branch.MAIN))
+                                .toList()
+                                .reversed());
+        if (commits.size() == COMMITS_MAX) {
+            commits.set(0, commits.getFirst().with(Commit.Derivation.UNKNOWN));
+        }
+        return commits;
     }
 
     private String continuation(CommitTimestamp after) {

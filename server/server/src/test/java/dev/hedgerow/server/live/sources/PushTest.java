@@ -37,6 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
@@ -232,10 +233,13 @@ final class PushTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"TYPED", "OPEN"})
-    void pushSaysWhichValuesWereComputed(Kind kind) {
+    @CsvSource({"TYPED, 0", "OPEN, 0", "TYPED, 1000"})
+    void pushSaysWhichValuesWereComputed(Kind kind, int laterCommits) {
         ClonePair pair = cloned(kind);
         pair.branch("count", "MERGE (i:Item {k: 1}) SET i.n = coalesce(i.n, 0) * 0 + 77");
+        for (int i = 0; i < laterCommits; i++) {
+            ok(pair.query("count", "MATCH (i:Item {k: 2}) SET i.name = 'n%d'".formatted(i)));
+        }
         ok(
                 origin.cypher(
                         origin.token(), pair.name(), "main", "MERGE (i:Item {k: 1}) SET i.n = 77"));
