@@ -472,7 +472,7 @@ public final class SourceCommands implements PlainCommand.Group {
                 .ifPresent(log ->
                         table.row(
                                 "log",
-                                "at %s; %s keeps %s"
+                                "at %s; the slot %s keeps %s"
                                         .formatted(
                                                 log.position().orElse("no position"),
                                                 log.slot(),

@@ -101,7 +101,7 @@ record ReplicationCatalog(SqlSession session) {
         return session.query(
                 "SELECT WHERE current_setting('max_slot_wal_keep_size') = '-1'",
                 _ ->
-                        "max_slot_wal_keep_size is not set in the database, so its log can fill its disk while Hedgerow is stopped: set it to a size that the disk can spare");
+                        "max_slot_wal_keep_size is not set in the database, so its log can fill its disk while Hedgerow is stopped: set it to a size that the disk can spare, such as with ALTER SYSTEM SET max_slot_wal_keep_size = '10GB' and SELECT pg_reload_conf()");
     }
 
     /**
