@@ -65,8 +65,7 @@ public final class CarriedMigrations {
             Migration migration, CommitTimestamp record, CommitTimestamp target) {
         try (var recorded = open(new ViewAddress.AtCommit(record));
                 var ours = open(new ViewAddress.AtCommit(target))) {
-            var seen = MigrationRuns.result(graph.graphContext, recorded, migration);
-            return MissingCommits.anyWithRows(seen, ours.layers(), graph.id());
+            return MigrationRuns.missesRows(graph.graphContext, recorded, migration, ours);
         } catch (HedgerowException e) {
             if (e.failure() != Failure.HISTORY_GONE) {
                 throw e;

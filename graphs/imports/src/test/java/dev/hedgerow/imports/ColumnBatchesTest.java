@@ -215,7 +215,9 @@ class ColumnBatchesTest {
 
     /** A {@link JsonTree} stays, because its JSON text cannot tell a load not to parse it again. */
     private static @Nullable Object asJson(@Nullable Object value) {
-        return value == null || value instanceof JsonTree ? value : JsonTree.parse(RowWriter.json(value)).orElseThrow().root();
+        return value == null || value instanceof JsonTree
+                ? value
+                : JsonTree.parse(RowWriter.json(value)).orElseThrow().root();
     }
 
     @Test

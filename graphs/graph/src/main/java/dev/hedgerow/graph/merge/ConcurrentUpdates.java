@@ -4,12 +4,14 @@ import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.branch.VersionVector;
 import dev.hedgerow.graph.merge.UpdateLog.Update;
 import dev.hedgerow.graph.storage.GraphContext;
+import dev.hedgerow.graph.storage.MigrationRecords;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.Sizes;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Property;
+import dev.hedgerow.schema.Schema;
 import dev.hedgerow.store.Reader;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -53,6 +55,10 @@ final class ConcurrentUpdates {
 
     private @Nullable List<Update> rivals;
     private final List<Update> shared = new ArrayList<>();
+
+    /** For each shared update that runs or reverts a migration, the same update of our side. */
+    private final Map<Update, Update> ourRuns = new HashMap<>();
+
     private final Set<Long> picked = new HashSet<>();
 
     /** By the type and the name of a property, the rows in which a rival has computed it. */
@@ -167,7 +173,13 @@ final class ConcurrentUpdates {
                 our.isEmpty() || their.isEmpty() || sign(our.getFirst()) != sign(their.getFirst())
                         ? 0
                         : Math.min(our.size(), their.size());
-        shared.addAll(their.subList(0, both));
+        if (both > 0 && isMigration(tally)) {
+            // The records of the sides tell whether this first step still holds.
+            shared.add(their.getFirst());
+            ourRuns.put(their.getFirst(), our.getFirst());
+        } else {
+            shared.addAll(their.subList(0, both));
+        }
         if ((our.size() - both) % 2 + (their.size() - both) % 2 > 0) {
             tally.ofSides().forEach(found::add);
         }
@@ -178,6 +190,22 @@ final class ConcurrentUpdates {
                     .flatMap(merge -> log.broughtBy(merge).stream())
                     .forEach(each -> picked.add(each.derivation().identity()));
         }
+    }
+
+    private boolean isMigration(Tally tally) {
+        return tally.ofSides()
+                .filter(each -> each.commit().counts().of(Schema.MIGRATION.name()).total() > 0)
+                .anyMatch(update ->
+                        UpdateLog.kept(() ->
+                                        log.around(update).stream()
+                                                .flatMap(state ->
+                                                        MigrationRecords.list(state).stream())
+                                                .anyMatch(each ->
+                                                        each.identity()
+                                                                == Math.abs(
+                                                                        update.derivation()
+                                                                                .identity())))
+                                .orElse(false));
     }
 
     /** A commit that writes constants matters only if another one repeats it. */
@@ -299,6 +327,17 @@ final class ConcurrentUpdates {
         return sharedRows
                 .computeIfAbsent(ref.type(), this::sharedRows)
                 .getOrDefault(ref, List.of());
+    }
+
+    /** Our side's commit for a {@linkplain #shared shared} update, if that is a migration. */
+    Optional<Update> ourRun(Update theirRun) {
+        return Optional.ofNullable(ourRuns.get(theirRun));
+    }
+
+    /** Whether the logs of both sides have a run of the migration with this identity. */
+    boolean sharesMigration(long identity) {
+        var _ = rivals();
+        return ourRuns.keySet().stream().anyMatch(each -> each.derivation().identity() == identity);
     }
 
     private Map<Ref, List<Update>> sharedRows(int type) {

@@ -151,18 +151,21 @@ public final class MissingCommits {
     }
 
     /** Whether one of the commits has written nodes or relationships. */
-    public static boolean anyWithRows(BranchOverlay in, BranchOverlay of, GraphId graph) {
+    static boolean anyWithRows(UpdateLog log, BranchOverlay in, BranchOverlay of) {
+        VersionVector known = VersionVector.of(in);
         return count(
-                        graph,
+                        log.context().id(),
                         in,
                         of,
                         true,
                         entry -> {
                             Commit commit = CommitCodec.decode("", entry);
-                            // The commits that a merge has brought count by themselves.
-                            return commit.mergeParent().isEmpty()
-                                    && commit.counts().byType().keySet().stream()
-                                            .anyMatch(type -> !Schema.isSystem(type));
+                            // The commits that a merge has brought count by themselves, as long as
+                            // their log exists.
+                            return commit.counts().byType().keySet().stream()
+                                            .anyMatch(type -> !Schema.isSystem(type))
+                                    && (commit.mergeParent().isEmpty()
+                                            || log.hasDroppedSource(commit, known));
                         },
                         1)
                 > 0;

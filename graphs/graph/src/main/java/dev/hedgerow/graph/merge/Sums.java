@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Sums {
     private final MergeSides sides;
+    private final SharedMigrations migrations;
     private final Map<Integer, Boolean> declared = new HashMap<>();
     private final Map<List<List<BranchOverlay>>, ConcurrentUpdates> ofBases = new HashMap<>();
     private final Map<Update, List<BranchOverlay>> states = new HashMap<>();
@@ -40,6 +41,12 @@ final class Sums {
 
     Sums(MergeSides sides) {
         this.sides = sides;
+        migrations = new SharedMigrations(sides);
+    }
+
+    /** Whether a sum of both sides could count a migration twice. */
+    boolean canRepeatMigration() {
+        return migrations.hasUnmatchedRuns();
     }
 
     /** Whether the base of a row's property can differ from the stored one. */
@@ -72,21 +79,33 @@ final class Sums {
             Ref ref, String property, @Nullable Object base, ConcurrentUpdates updates) {
         Object moved = base;
         for (Update update : updates.shared(ref)) {
-            Object from = moved;
-            moved =
-                    UpdateLog.kept(
-                                    () -> {
-                                        var around =
-                                                states.computeIfAbsent(
-                                                        update, updates.log()::around);
-                                        Object before = value(around.getFirst(), ref, property);
-                                        Object after = value(around.getLast(), ref, property);
-                                        return new Term(around, joined(before, from, after, true));
-                                    })
-                            .orElse(new Term(List.of(), JoinedRow.UNSETTLED))
-                            .value();
+            Update ourRun = updates.ourRun(update).orElse(null);
+            if (ourRun == null) {
+                moved = movedBy(update, ref, property, moved);
+            } else if (migrations.holds(update)) {
+                // The runs of a migration can have found different values.
+                Object ours = movedBy(ourRun, ref, property, moved);
+                Object theirs = movedBy(update, ref, property, moved);
+                if (!Objects.equals(moved, ours) && !Objects.equals(moved, theirs)) {
+                    moved = Objects.equals(ours, theirs) ? ours : JoinedRow.UNSETTLED;
+                }
+            }
         }
         return moved;
+    }
+
+    private @Nullable Object movedBy(
+            Update update, Ref ref, String property, @Nullable Object base) {
+        return UpdateLog.kept(
+                        () -> {
+                            var around =
+                                    states.computeIfAbsent(update, sides.updates().log()::around);
+                            Object before = value(around.getFirst(), ref, property);
+                            Object after = value(around.getLast(), ref, property);
+                            return new Term(around, joined(before, base, after, true));
+                        })
+                .orElse(new Term(List.of(), JoinedRow.UNSETTLED))
+                .value();
     }
 
     private @Nullable Object virtual(Ref ref, String property) {

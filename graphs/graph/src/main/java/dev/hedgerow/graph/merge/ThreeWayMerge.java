@@ -552,6 +552,7 @@ final class ThreeWayMerge {
         return values.ours() instanceof Number
                         && values.theirs() instanceof Number
                         && !row.ref().isHidden()
+                        && !sums.canRepeatMigration()
                 ? MergedValue.sum(
                         sums.base(row.ref(), part.name(), values.base()),
                         values.ours(),

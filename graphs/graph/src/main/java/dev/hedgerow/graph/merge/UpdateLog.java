@@ -165,6 +165,15 @@ record UpdateLog(GraphContext context, Reader now, Function<CommitTimestamp, Rea
         return ranges;
     }
 
+    /** Whether the log of a merge's source is gone, and a state lacks some of what it brought. */
+    boolean hasDroppedSource(Commit merge, VersionVector without) {
+        CommitTimestamp parent = merge.mergeParent().orElseThrow();
+        return branchOf(now, parent).filter(this::isRetained).isEmpty()
+                && branchOf(past.apply(merge.id()), parent)
+                        .filter(source -> !parent.isAfter(without.of(source)))
+                        .isEmpty();
+    }
+
     private Optional<Long> branchOf(Reader reader, CommitTimestamp commit) {
         return reader.get(new BranchKeys(context.id(), BranchRecord.MAIN).commit(commit))
                         .isPresent()

@@ -485,6 +485,44 @@ final class SafeWritesTest {
                 .containsExactly("200", "300", "400");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void migrationMissesTheRowsOfADeletedBranchUnlessItHadThem(boolean hadThem) throws IOException {
+        String graph = "deleted-" + hadThem;
+        String directory = cents(graph, true);
+        List.of("work", "cents").forEach(branch -> ok("branch", "create", graph, branch));
+        ok("query", graph + "@work", "CREATE (:Item {k: 2, price: 3})");
+        if (hadThem) {
+            ok("merge", graph, "work", "--into", "cents");
+        }
+        ok("apply", graph + "@cents", directory);
+        ok("merge", graph, "work");
+        ok("branch", "delete", graph, "work", "--yes");
+
+        assertThat(run("merge", graph, "cents"))
+                .contains(hadThem ? "Merged" : "has missed newer rows");
+    }
+
+    @Test
+    void migrationHasStillMissedRowsAfterItsRevertIsReverted() throws IOException {
+        String directory = cents("twice", true);
+        ok("branch", "create", "twice", "early");
+        ok("apply", "twice@early", directory);
+        ok("revert", "twice@early", "early");
+        ok("tag", "create", "twice@early", "undone");
+        ok("query", "twice", "CREATE (:Item {k: 2, price: 3})");
+        ok("merge", "twice", "main", "--into", "early");
+        ok("revert", "twice@early", "undone");
+
+        assertThat(run("merge", "twice", "early")).contains("has missed newer rows");
+
+        ok("revert", "twice@early", "early");
+        ok("apply", "twice@early", directory);
+        ok("merge", "twice", "early");
+        assertThat(rows("twice", "MATCH (i:Item) RETURN i.price ORDER BY i.k"))
+                .containsExactly("200", "300");
+    }
+
     @Test
     void exportRestoresItsRowsExactly() {
         ok("graph", "create", "again");

@@ -1,5 +1,6 @@
 package dev.hedgerow.server.live.sources;
 
+import static dev.hedgerow.server.live.GraphTour.done;
 import static dev.hedgerow.server.live.GraphTour.ok;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A migration that a push or a pull brings merges as if it had run in the same graph. */
 @SystemTier
@@ -90,12 +92,17 @@ final class RemoteMigrationsTest {
                 .containsExactly("execution");
     }
 
-    @Test
-    void sumCountsAMigrationOfBothServersOnce() {
+    private static ClonePair summing() {
         ClonePair pair = ClonePair.create(origin, local, Kind.TYPED);
         pair.apply(
                 origin, "main", ClonePair.SCHEMA.replace("@default(1)", "@default(1) @merge(sum)"));
-        cloned(pair).migrate(local, "b");
+        return cloned(pair);
+    }
+
+    @Test
+    void sumCountsAMigrationOfBothServersOnce() {
+        ClonePair pair = summing();
+        pair.migrate(local, "b");
         ok(pair.query("b", "MATCH (i:Item {k: 1}) SET i.n = i.n - 1"));
         pair.migrate(origin, "main");
         pair.write("MATCH (i:Item {k: 1}) SET i.n = i.n - 10");
@@ -110,11 +117,81 @@ final class RemoteMigrationsTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"TYPED", "OPEN"})
-    void migrationThatHasMissedTheMergedRowsOfMainIsNotPushed(Kind kind) {
+    @ValueSource(booleans = {true, false})
+    void sumIsAConflictIfAMergeHidesWhichCommitRanTheMigration(boolean isPushed) {
+        ClonePair pair = summing();
+        LiveServer merging = isPushed ? local : origin;
+        ok(merging.post(pair.path("/branches"), Map.of("name", "side")));
+        pair.migrate(merging, "side");
+        ok(
+                merging.post(
+                        pair.path("/merge"),
+                        Map.of("from", "side", "into", isPushed ? "b" : "main")));
+        pair.migrate(isPushed ? origin : local, isPushed ? "main" : "b");
+        pair.write("MATCH (i:Item {k: 1}) SET i.n = i.n - 10");
+
+        ok(isPushed ? pair.push("b", Map.of()) : pair.pull(Map.of()));
+
+        assertThat(
+                        isPushed
+                                ? conflicts(origin, pair, Map.of("from", "b"))
+                                : conflicts(local, pair, Map.of("from", "main", "into", "b")))
+                .containsExactlyInAnyOrder("n", "n", "n", "execution");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, false, 500", "true, true, 5", "false, false, 500", "false, true, 5"})
+    void revertedMigrationLeavesTheSumOfTheOtherSide(
+            boolean isPushed, boolean bothRevert, int stock) {
+        ClonePair pair = summing();
+        LiveServer server = isPushed ? local : origin;
+        if (!isPushed) {
+            ok(origin.post(pair.path("/branches"), Map.of("name", "b")));
+        }
+        pair.migrate(server, "b");
+        ok(server.post(pair.path("/revert"), Map.of("commit", "b", "on", "b")));
+        pair.migrate(origin, "main");
+        if (bothRevert) {
+            ok(origin.post(pair.path("/revert"), Map.of("commit", "main")));
+        }
+        if (isPushed) {
+            ok(pair.push("b", Map.of()));
+        }
+
+        ok(isPushed ? pair.merge("1") : origin.post(pair.path("/merge"), Map.of("from", "b")));
+
+        pair.pulled();
+        assertThat(pair.rows("main", STOCK)).isEqualTo("[[%d]]".formatted(stock));
+    }
+
+    @Test
+    void sumIsAConflictIfTheRunsOfAMigrationMadeUnequalDifferences() {
+        ClonePair pair = summing();
+        ok(pair.query("b", "MATCH (i:Item {k: 1}) SET i.n = i.n + 1"));
+        pair.migrate(local, "b");
+        pair.write("MATCH (i:Item {k: 1}) SET i.n = i.n + 10");
+        pair.migrate(origin, "main");
+
+        ok(pair.push("b", Map.of()));
+
+        assertThat(conflicts(origin, pair, Map.of("from", "b")))
+                .containsExactlyInAnyOrder("n", "execution");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"TYPED, false", "TYPED, true", "OPEN, false", "OPEN, true"})
+    void migrationThatHasMissedTheMergedRowsOfMainIsNotPushed(Kind kind, boolean cameByMigration) {
         ClonePair pair = cloned(ClonePair.create(origin, local, kind));
         pair.migrate(local, "b");
-        pair.write("CREATE (:Item {k: 4, n: 3})");
+        String create = "CREATE (:Item {k: 4, n: 3})";
+        if (cameByMigration) {
+            var files = Map.of("0_seed.cypher", create);
+            done(
+                    origin,
+                    origin.post("/v1/schema/apply", Map.of("graphs", pair.name(), "files", files)));
+        } else {
+            pair.write(create);
+        }
         pair.pulled();
         ok(local.post(pair.path("/merge"), Map.of("from", "main", "into", "b")));
 
