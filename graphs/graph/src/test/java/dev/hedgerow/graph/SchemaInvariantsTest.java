@@ -157,7 +157,8 @@ class SchemaInvariantsTest {
             long id = random.nextInt(4);
             long to = random.nextInt(4);
             RowOperation op = random.nextInt(5) == 0 ? RowOperation.DELETE : RowOperation.UPSERT;
-            if (random.nextBoolean()) {
+            // A merge can drop each relationship type that one of its sides has dropped.
+            if (random.nextBoolean() || schema.edges().isEmpty()) {
                 NodeType type = any(schema.nodes());
                 rows.add(test.node(op, type.name(), values(type, id, op)));
             } else {
