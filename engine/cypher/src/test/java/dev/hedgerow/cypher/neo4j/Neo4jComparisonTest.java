@@ -110,13 +110,13 @@ final class Neo4jComparisonTest {
     }
 
     /**
-     * Neo4j can lose the row of a subquery expression in which a {@code CALL} or an {@code OPTIONAL
-     * MATCH} matches nothing, so that even {@code COUNT {…} >= 0} fails. It keeps the row behind
-     * {@code SKIP 0} in a list comprehension, neither of which changes an answer.
+     * Neo4j can lose the row of a subquery expression in which a {@code CALL} or a {@code MATCH}
+     * matches nothing, so that even {@code COUNT {…} >= 0} fails. It keeps the row behind {@code
+     * SKIP 0} in a list comprehension, neither of which changes an answer.
      */
     private static String isolateSubqueries(String statement) {
         Matcher start =
-                Pattern.compile("(COUNT|COLLECT|EXISTS) \\{ (?=(OPTIONAL|CALL|WITH) )")
+                Pattern.compile("(COUNT|COLLECT|EXISTS) \\{ (?=(OPTIONAL|CALL|WITH|MATCH) )")
                         .matcher(statement);
         if (!start.find()) {
             return statement;
@@ -154,7 +154,9 @@ final class Neo4jComparisonTest {
                         "CREATE (n0:B {id: 0, a: null}), (n1:B {id: 1, a: 1}), (n2:A {id: 2, a: 2}), (n1)-[:S {id: 0, a: 2}]->(n1), (n2)-[:S {id: 1, a: 0}]->(n1), (n2)-[:S {id: 2, a: 2}]->(n1)",
                         "MATCH (v0) OPTIONAL MATCH ACYCLIC ()-[v1:R|S]->(v0) WHERE COUNT { OPTIONAL MATCH REPEATABLE ELEMENTS (v0)-[:S]-(v0) MATCH () WHERE 1 IN [0, 1, null] MATCH ACYCLIC ()-[v2:R]->(v0)-[:S]->() } <> v1.a WITH DISTINCT v0, CASE WHEN (0 <> v0.a AND v0.id >= v0.a) THEN v1.id ELSE v1.a END AS v3 RETURN v3, v0.id, sum(v0.a) AS last",
                         "CREATE (n0:A {id: 0, a: 0}), (n1:B {id: 1, a: 2}), (n2:A {id: 2, a: null}), (n3:B {id: 3, a: 1}), (n4:B {id: 4, a: null}), (n1)-[:R {id: 0, a: 2}]->(n4), (n1)-[:S {id: 1, a: 0}]->(n0), (n2)-[:R {id: 2, a: null}]->(n2), (n3)-[:R {id: 3, a: 1}]->(n2)",
-                        "MATCH (v0) OPTIONAL MATCH (v0)<-[:!N]-(v1) WHERE NOT EXISTS { WITH DISTINCT v1, size(collect(v1.id)) + 2 AS v2 CALL () { MATCH (v4)-[v5:R]->(v4) WHERE v5.a <= v4.id RETURN count(*) AS v3 } MATCH ()-[:S]->{0,2}(v1) } RETURN v0.id, v1.id, sum(v1.a) AS last")
+                        "MATCH (v0) OPTIONAL MATCH (v0)<-[:!N]-(v1) WHERE NOT EXISTS { WITH DISTINCT v1, size(collect(v1.id)) + 2 AS v2 CALL () { MATCH (v4)-[v5:R]->(v4) WHERE v5.a <= v4.id RETURN count(*) AS v3 } MATCH ()-[:S]->{0,2}(v1) } RETURN v0.id, v1.id, sum(v1.a) AS last",
+                        "CREATE (n0:A {id: 0}), (n1:A {id: 1}), (n2:B {id: 2}), (n1)-[:S {id: 0}]->(n0), (n1)-[:S {id: 1}]->(n2), (n1)-[:R {id: 2}]->(n2), (n0)-[:S {id: 3}]->(n2), (n1)-[:R {id: 4}]->(n1)",
+                        "MATCH (v0) OPTIONAL MATCH () WHERE COUNT { MATCH p1 = ALL SHORTEST (v2) ((g4)-[:!N]-(g5) WHERE g4.id >= g5.id)+ (v3) WITH v0, v2, v3, length(p1) AS v6 WITH DISTINCT v0, v3, CASE WHEN NOT (v0)-[:S]->() THEN v6 ELSE 1 END AS v7 MATCH (v0)-[:R]-(v8:B) } <> v0.id RETURN count(*) AS c")
                 .forEach((graph, statement) -> {
                     var own = new OwnDatabase();
                     own.load(graph);
