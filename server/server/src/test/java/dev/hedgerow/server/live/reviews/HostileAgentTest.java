@@ -707,14 +707,16 @@ final class HostileAgentTest {
                                     now.rows(),
                                     now.schema(),
                                     now.captions(),
-                                    now.effect().get("counts")))
+                                    now.effect().get("counts"),
+                                    now.effect().path("stale")))
                     .as("a refused merge has another effect")
                     .isNotEqualTo(
                             List.of(
                                     seen.rows(),
                                     seen.schema(),
                                     seen.captions(),
-                                    seen.effect().get("counts")));
+                                    seen.effect().get("counts"),
+                                    seen.effect().path("stale")));
         }
         open.add(new Proposal(proposal.branch(), path, proposal.first(), now));
     }
