@@ -505,21 +505,21 @@ final class SafeWritesTest {
 
     @Test
     void migrationHasStillMissedRowsAfterItsRevertIsReverted() throws IOException {
-        String directory = cents("twice", true);
-        ok("branch", "create", "twice", "early");
-        ok("apply", "twice@early", directory);
-        ok("revert", "twice@early", "early");
-        ok("tag", "create", "twice@early", "undone");
-        ok("query", "twice", "CREATE (:Item {k: 2, price: 3})");
-        ok("merge", "twice", "main", "--into", "early");
-        ok("revert", "twice@early", "undone");
+        String directory = cents("redone", true);
+        ok("branch", "create", "redone", "early");
+        ok("apply", "redone@early", directory);
+        ok("revert", "redone@early", "early");
+        ok("tag", "create", "redone@early", "undone");
+        ok("query", "redone", "CREATE (:Item {k: 2, price: 3})");
+        ok("merge", "redone", "main", "--into", "early");
+        ok("revert", "redone@early", "undone");
 
-        assertThat(run("merge", "twice", "early")).contains("has missed newer rows");
+        assertThat(run("merge", "redone", "early")).contains("has missed newer rows");
 
-        ok("revert", "twice@early", "early");
-        ok("apply", "twice@early", directory);
-        ok("merge", "twice", "early");
-        assertThat(rows("twice", "MATCH (i:Item) RETURN i.price ORDER BY i.k"))
+        ok("revert", "redone@early", "early");
+        ok("apply", "redone@early", directory);
+        ok("merge", "redone", "early");
+        assertThat(rows("redone", "MATCH (i:Item) RETURN i.price ORDER BY i.k"))
                 .containsExactly("200", "300");
     }
 
