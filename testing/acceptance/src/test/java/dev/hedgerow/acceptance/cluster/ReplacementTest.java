@@ -334,7 +334,10 @@ final class ReplacementTest {
         assertThat(failed.failure().orElseThrow().code()).isEqualTo("precondition_failed");
         assertThat(failed.succeeded()).as("%s", failed).isFalse();
         assertThat(failed.failure().orElseThrow().detail())
-                .contains("cannot wake: [shop]", "archive-location " + archives, "backup-interval");
+                .contains(
+                        "cannot wake: [shop]",
+                        "--archive-location '%s'".formatted(archives),
+                        "backup-interval");
         assertThat(alerts.take())
                 .contains("\"updated\":\"1\"", "\"failed\":\"1\"", "backup-interval");
 
