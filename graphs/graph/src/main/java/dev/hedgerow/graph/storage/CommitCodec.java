@@ -16,6 +16,7 @@ import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Reader.Entry;
 import dev.hedgerow.store.Tuple;
+import dev.hedgerow.store.TupleCursor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -140,8 +141,24 @@ public final class CommitCodec {
         return with(entry, head.provenance(), head.derivation());
     }
 
+    /** The fields of a log entry, with null for the changed keys, which are most of its bytes. */
+    private static Tuple withoutChanges(Entry entry) {
+        var cursor = new TupleCursor();
+        cursor.begin(entry.value(), 0, entry.value().length);
+        var fields = new ArrayList<@Nullable Object>();
+        while (cursor.at() < entry.value().length) {
+            if (fields.size() == CHANGES) {
+                cursor.skip(1);
+                fields.add(null);
+            } else {
+                fields.add(cursor.element());
+            }
+        }
+        return Tuple.ofAll(fields);
+    }
+
     public static Commit decode(String branch, Entry entry) {
-        Tuple value = entry.tuple();
+        Tuple value = withoutChanges(entry);
         return new Commit(
                 stamp(entry.key()),
                 branch,
@@ -208,19 +225,19 @@ public final class CommitCodec {
 
     /** The actor of a commit, and those of the commits that it merges. */
     public static List<String> authors(Entry entry) {
-        Tuple value = entry.tuple();
+        Tuple value = withoutChanges(entry);
         var authors = new ArrayList<>(List.of(value.string(0)));
         value.tuple(7).elements().forEach(each -> authors.add(String.valueOf(each)));
         return authors;
     }
 
     public static Derivation derivation(Entry entry) {
-        return derivation(entry.tuple());
+        return derivation(withoutChanges(entry));
     }
 
     /** Whether the commit is a merge that can have kept a row. */
     public static boolean isSettled(Entry entry) {
-        return entry.tuple().bool(6);
+        return withoutChanges(entry).bool(6);
     }
 
     public static CommitTimestamp stamp(Key commit) {
