@@ -118,7 +118,6 @@ final class ReplyWriter {
             case Reply.Events events -> {
                 begin(events, "text/event-stream", Stage.EVENTS, reservation);
                 if (!isHead()) {
-                    flush();
                     events.telling().tell(new Events());
                 }
                 out.close();

@@ -28,6 +28,8 @@ public interface Progress {
             return Reply.ok(work.apply((_, _, _, _) -> {}));
         }
         return Reply.events(events -> {
+            // begins the response, because the first progress can take long
+            events.beat();
             Progress progress =
                     (done, total, unit, detail) ->
                             events.send(

@@ -93,7 +93,10 @@ public sealed interface Reply {
         }
     }
 
-    /** Server-sent events, which are written when they happen. */
+    /**
+     * Server-sent events, which are written when they happen. The headers go out with the first
+     * one, so a client that has them misses nothing that changes from then on.
+     */
     record Events(EventStreamWriter telling, Map<String, String> headers) implements Reply {
         @Override
         public int status() {

@@ -10,7 +10,9 @@ import dev.hedgerow.kernel.Threads;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiFunction;
@@ -29,9 +31,15 @@ final class GraphEvents {
     private final ReentrantLock lock = new ReentrantLock();
     private final CompletableFuture<Optional<RuntimeException>> end = new CompletableFuture<>();
 
-    private GraphEvents(EventSink client, Map<String, String> positions) {
+    /** The first write begins the response, so it waits until no graph can miss a change. */
+    private final CompletableFuture<Boolean> mayWrite = new CompletableFuture<>();
+
+    private final Set<String> notYetWatched = ConcurrentHashMap.newKeySet();
+
+    private GraphEvents(EventSink client, List<String> graphs, Map<String, String> positions) {
         this.client = client;
         this.positions = positions;
+        notYetWatched.addAll(graphs);
     }
 
     /**
@@ -61,7 +69,7 @@ final class GraphEvents {
             }
         }
         return Reply.events(client -> {
-            var all = new GraphEvents(client, positions);
+            var all = new GraphEvents(client, graphs, positions);
             graphs.stream()
                     .distinct()
                     .forEach(graph -> threads.start("events", () -> all.follow(graph, part)));
@@ -84,6 +92,7 @@ final class GraphEvents {
             lock.lock();
             try {
                 end.complete(failure);
+                mayWrite.complete(true);
             } finally {
                 lock.unlock();
             }
@@ -98,6 +107,10 @@ final class GraphEvents {
         }
 
         private void write(Runnable write) {
+            if (notYetWatched.remove(graph) && notYetWatched.isEmpty()) {
+                mayWrite.complete(true);
+            }
+            mayWrite.join();
             lock.lock();
             try {
                 if (end.isDone()) {

@@ -22,6 +22,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -172,6 +173,29 @@ final class TreesTest {
 
             assertThat(lines.lines().filter(line -> line.contains("\"branch\":")).limit(2))
                     .anyMatch(line -> line.contains("\"branch\":\"main\""));
+        }
+    }
+
+    /** The stream reads the head of main last, so many branches let a commit get ahead of it. */
+    @Test
+    void eventsNameACommitRightAfterTheResponseHasBegun() throws IOException, InterruptedException {
+        grow(1_000, _ -> 0);
+        write(admin, "main");
+        var request =
+                HttpRequest.newBuilder(server.url("/v1/events?graph=" + name))
+                        .header("Authorization", "Bearer " + admin)
+                        .build();
+        try (var http = HttpClient.newHttpClient();
+                var body = http.send(request, BodyHandlers.ofInputStream()).body()) {
+            write(admin, "main");
+
+            var lines = new BufferedReader(new InputStreamReader(body, StandardCharsets.UTF_8));
+            while (!lines.readLine().startsWith("id: ")) {}
+            write(admin, "b0");
+            var events = new ArrayList<String>();
+            lines.lines().takeWhile(line -> !line.contains("\"b0\"")).forEach(events::add);
+            lines.lines().takeWhile(line -> !line.startsWith("id: ")).forEach(events::add);
+            assertThat(events).anyMatch(line -> line.contains("\"branch\":\"main\""));
         }
     }
 

@@ -539,16 +539,39 @@ class CellsTest {
         assertThat(firstEvent(position, line -> line.contains("branch\""))).contains(commit);
     }
 
+    /** The many branches of b let the stream of a begin first. */
+    @Test
+    @LongTier
+    void streamOfTwoCellsNamesACommitRightAfterItsResponseHasBegun() throws IOException {
+        fleet.create("a", "west");
+        fleet.create("b", "east");
+        for (int i = 0; i < 1_000; i++) {
+            GraphTour.ok(control.post("/v1/graphs/b/branches", Map.of("name", "fork" + i)));
+        }
+        try (var text = events("")) {
+            String commit = query(control, "b", "CREATE (:Town {code: 'early'})").text("commit");
+
+            var lines = new ArrayList<String>();
+            text.lines().takeWhile(line -> !line.matches("id: a=.*,b=.*")).forEach(lines::add);
+            GraphTour.ok(control.delete("/v1/graphs/b/branches/fork0"));
+            text.lines().takeWhile(line -> !line.contains("fork0")).forEach(lines::add);
+            text.lines().takeWhile(line -> !line.startsWith("id: ")).forEach(lines::add);
+            assertThat(lines).anyMatch(line -> line.contains(commit) && line.contains("main"));
+        }
+    }
+
     private String firstEvent(String position, Predicate<String> wanted) throws IOException {
+        try (var text = events(position)) {
+            return text.lines().filter(wanted).findFirst().orElseThrow();
+        }
+    }
+
+    private BufferedReader events(String position) throws IOException {
         var connection = west.url("/v1/events?graph=a,b").toURL().openConnection();
         connection.setRequestProperty("Authorization", "Bearer " + west.token());
         connection.setRequestProperty("Last-Event-ID", position);
-        try (var text =
-                new BufferedReader(
-                        new InputStreamReader(
-                                connection.getInputStream(), StandardCharsets.UTF_8))) {
-            return text.lines().filter(wanted).findFirst().orElseThrow();
-        }
+        return new BufferedReader(
+                new InputStreamReader(connection.getInputStream(), StandardCharsets.UTF_8));
     }
 
     @Test
