@@ -64,4 +64,19 @@ await step("the history of main follows its commits", async () => {
     await page.getByText("While it is shown").waitFor();
 });
 
+await step("a commit during the first read of the history is shown", async () => {
+    const read = Promise.withResolvers();
+    await page.route("**/log?*", async (route) => read.resolve({ route, response: await route.fetch() }), { times: 1 });
+    await page.reload();
+    const { route, response } = await read.promise;
+    const hasCommit = async (each) => each.url().endsWith("/tree") && (await each.text()).includes(await commit);
+    const announced = page.waitForResponse((each) => hasCommit(each).catch(() => false));
+    const commit = api("POST", `${GRAPH}/query`, { cypher: "CREATE (:Step)", message: "While it is read" }).then(
+        (answer) => answer.commit,
+    );
+    await announced;
+    await route.fulfill({ response });
+    await page.getByText("While it is read").waitFor();
+});
+
 await end();

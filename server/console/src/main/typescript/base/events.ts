@@ -33,7 +33,8 @@ const graphs = (): string[] =>
 const tell = (message: Message): void => tabs.forEach((_, tab) => tab.postMessage(message));
 
 function setLive(next: boolean): void {
-    if (live !== next) {
+    // each new connection is announced, because it can begin after a change
+    if (live || next) {
         live = next;
         tell({ live });
     }

@@ -1,5 +1,5 @@
 /** Reads again what an event of the server names. Without events, the views ask from time to time. */
-import type { QueryClient } from "@tanstack/react-query";
+import type { Query, QueryClient } from "@tanstack/react-query";
 import type { Message, ServerEvent, Shown } from "./events";
 import { secret } from "./secret";
 import { workerScript } from "./workers";
@@ -30,6 +30,16 @@ const affected: Record<string, string[]> = {
 /** The kinds of events whose queries are being read, and whether another such event has come since. */
 const reading = new Map<string, boolean>();
 
+/** An invalidation restarts a read, unless that is the first of its query. Its answer can be older than the event. */
+async function readAgain(client: QueryClient, predicate: (query: Query) => boolean): Promise<void> {
+    const first = client
+        .getQueryCache()
+        .findAll({ predicate, fetchStatus: "fetching" })
+        .filter(({ state }) => state.data === undefined);
+    await client.invalidateQueries({ predicate });
+    await client.invalidateQueries({ predicate: (query) => first.includes(query) });
+}
+
 /** Thousands of branches can change at once, so events that come during a read become one more read. */
 async function changed({ event, data }: ServerEvent, client: QueryClient): Promise<void> {
     const names = affected[event] ?? [];
@@ -42,11 +52,12 @@ async function changed({ event, data }: ServerEvent, client: QueryClient): Promi
     while (reading.get(kind)) {
         reading.set(kind, false);
         await Promise.race([
-            client.invalidateQueries({
-                predicate: ({ queryKey: [name, graph] }) =>
+            readAgain(
+                client,
+                ({ queryKey: [name, graph] }) =>
                     name === "graphs" ||
                     (names.includes(String(name)) && (event === "operation" || graph === data.graph)),
-            }),
+            ),
             new Promise((resolve) => setTimeout(resolve, SLOW_READ_MS)),
         ]);
     }
@@ -69,7 +80,7 @@ export function listen(client: QueryClient): void {
                 });
             }
             // a commit between the page's first read and the start of the stream has no event
-            if (!live && data.live && shownGraph) {
+            if (data.live && shownGraph) {
                 void changed({ event: "branch", data: { graph: shownGraph } }, client);
             }
             live = data.live;
