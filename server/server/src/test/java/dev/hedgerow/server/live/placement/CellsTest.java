@@ -5,6 +5,8 @@ import static dev.hedgerow.server.live.LiveFleet.towns;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.bolt.BoltLimits;
+import dev.hedgerow.graph.CreateBranch;
+import dev.hedgerow.graph.Graph;
 import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.DurableFiles;
@@ -541,12 +543,12 @@ class CellsTest {
 
     /** The many branches of b let the stream of a begin first. */
     @Test
-    @LongTier
     void streamOfTwoCellsNamesACommitRightAfterItsResponseHasBegun() throws IOException {
         fleet.create("a", "west");
         fleet.create("b", "east");
+        Graph b = fleet.cell("east").runtime().core().graphs().find("default", "b").orElseThrow();
         for (int i = 0; i < 1_000; i++) {
-            GraphTour.ok(control.post("/v1/graphs/b/branches", Map.of("name", "fork" + i)));
+            var _ = b.createBranch(CreateBranch.of("fork" + i, "ann"));
         }
         try (var text = events("")) {
             String commit = query(control, "b", "CREATE (:Town {code: 'early'})").text("commit");
