@@ -537,6 +537,11 @@ public final class GraphVersions {
         }
     }
 
+    /** Frees the chunks that can be read from their files again. */
+    public void clearChunkCache() {
+        reader.clearChunkCache();
+    }
+
     /**
      * Makes the private version of a transaction the head of its branch, so that the next query
      * need not read the changes from the store. Does nothing if another commit came between.

@@ -470,6 +470,12 @@ final class VersionReader {
         }
     }
 
+    void clearChunkCache() {
+        if (files != null) {
+            files.cache().clear();
+        }
+    }
+
     /** Whether a version cannot be used, because its file is damaged. */
     boolean dropIfDamaged(GraphVersion version) {
         ChunkFile file = version.file();

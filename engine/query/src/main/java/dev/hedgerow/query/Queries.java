@@ -670,6 +670,11 @@ public final class Queries {
         return versions.bytes();
     }
 
+    /** See {@link GraphVersions#clearChunkCache}. */
+    public void clearChunkCache() {
+        versions.clearChunkCache();
+    }
+
     /** How many versions are cached, and how many were scanned or derived. */
     public VersionStatistics versionStatistics() {
         return versions.statistics();

@@ -14,6 +14,7 @@ import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Heap;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.query.Queries;
 import dev.hedgerow.query.RunningQueries;
 import dev.hedgerow.server.bolt.BoltEndpoint;
 import dev.hedgerow.server.cell.Gateway;
@@ -221,11 +222,13 @@ public final class Server implements AutoCloseable {
     public void serve(List<Route> routes) {
         gateway.open(runtime().core().locator(), runtime().cellClient(), meters);
         restContext.open(runtime().core(), routes);
-        RunningQueries statements = runtime().core().engine().queries().running();
+        Queries queries = runtime().core().engine().queries();
+        RunningQueries statements = queries.running();
         watchdog.start(
                 List.of(
                         new HeapWatchdog.Work(statements::owners, statements::cancelAll),
-                        new HeapWatchdog.Work(httpServer::owners, httpServer::shed)));
+                        new HeapWatchdog.Work(httpServer::owners, httpServer::shed)),
+                queries::clearChunkCache);
         FunctionCounter.builder(
                         "hedgerow.heap.cancellations", watchdog, HeapWatchdog::cancellations)
                 .description("Times that a nearly full heap has cancelled the requests of a caller")

@@ -37,7 +37,17 @@ public final class ChunkCache {
         lock.lock();
         try {
             max = newMax;
-            makeRoom();
+            shrinkTo(max);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Drops all chunks, except those that a reader uses meanwhile. The limit stays. */
+    public void clear() {
+        lock.lock();
+        try {
+            shrinkTo(0);
         } finally {
             lock.unlock();
         }
@@ -48,16 +58,16 @@ public final class ChunkCache {
         try {
             entries.add(new Entry(new WeakReference<>(chunk), size));
             bytes += size;
-            makeRoom();
+            shrinkTo(max);
         } finally {
             lock.unlock();
         }
     }
 
     @GuardedBy("lock")
-    private void makeRoom() {
+    private void shrinkTo(long limit) {
         // two rounds: the first one can find all chunks in use
-        for (int left = 2 * entries.size(); bytes > max && left > 0; left--) {
+        for (int left = 2 * entries.size(); bytes > limit && left > 0; left--) {
             Entry entry = entries.remove();
             CachedChunk<?> chunk = entry.chunk().get();
             if (chunk == null || chunk.drop()) {

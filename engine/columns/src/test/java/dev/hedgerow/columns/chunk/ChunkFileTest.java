@@ -24,6 +24,21 @@ final class ChunkFileTest {
         assertThat(file.readDirectory()).isEqualTo(ByteBuffer.wrap(new byte[] {2}));
     }
 
+    @Test
+    void clearedCacheReadsAChunkAgainAndThenKeepsIt(@TempDir Path folder) {
+        var cache = new ChunkCache(1 << 20);
+        var file = ChunkFile.create(folder.resolve("graph"), cache).orElseThrow();
+        var chunk = StoredChunk.append(new int[] {1, 2, 3}, ChunkFormat.INTEGERS, file);
+        int[] first = chunk.get();
+        assertThat(chunk.get()).isSameAs(first);
+
+        cache.clear();
+
+        int[] second = chunk.get();
+        assertThat(second).isNotSameAs(first).containsExactly(1, 2, 3);
+        assertThat(chunk.get()).isSameAs(second);
+    }
+
     /** Two writers would each append at what they take for the end. */
     @Test
     void fileHasOneWriter(@TempDir Path folder) {

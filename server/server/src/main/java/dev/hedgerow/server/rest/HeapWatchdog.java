@@ -26,9 +26,10 @@ import java.util.stream.Stream;
  * Protects the heap from what the estimates of memory accounting miss. Like the real-memory circuit
  * breaker of Elasticsearch, it looks at the heap itself, after each collection.
  *
- * <p>If the heap is nearly full, new requests wait. If a full collection confirms it, it cancels
- * the uncommitted work of the caller with the most running work, and then that of the next one,
- * until there is room. If nothing is left to cancel, admission resumes: waiting would free nothing.
+ * <p>If the heap is nearly full, new requests wait. If a full collection confirms it, it empties a
+ * cache. If that is not enough, it cancels the uncommitted work of the caller with the most running
+ * work, and then that of the next one, until there is room. If nothing is left to cancel, admission
+ * resumes: waiting would free nothing.
  */
 public final class HeapWatchdog implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(HeapWatchdog.class.getName());
@@ -66,26 +67,35 @@ public final class HeapWatchdog implements AutoCloseable {
         this.threads = environment.threads();
     }
 
-    /** It has a platform thread, because requests can occupy all carriers. */
-    public void start(List<Work> running) {
+    /**
+     * It has a platform thread, because requests can occupy all carriers.
+     *
+     * @param clearCache drops what is cheap to read again. Soft references do not suffice, because
+     *     a collection keeps those that were used lately until an allocation fails.
+     */
+    public void start(List<Work> running, Runnable clearCache) {
         var _ =
                 threads.startDedicated(
                         "heap-watchdog",
                         () -> {
                             while (!isClosed) {
-                                check(running);
+                                check(running, clearCache);
                                 heap.awaitCollection(CHECK);
                             }
                         });
     }
 
-    void check(List<Work> running) {
+    void check(List<Work> running, Runnable clearCache) {
         var cancelled = new HashSet<String>();
         try {
             while (heap.exceeds(FULL_PERCENT) && busiest(running, cancelled).isPresent()) {
                 isFull = true;
                 isDeciding = true;
                 heap.collect();
+                if (heap.exceeds(FULL_PERCENT)) {
+                    clearCache.run();
+                    heap.collect();
+                }
                 if (heap.exceeds(FULL_PERCENT)) {
                     busiest(running, cancelled)
                             .ifPresent(owner -> {

@@ -20,6 +20,7 @@ class HeapWatchdogTest {
     private final List<String> running = new ArrayList<>();
     private int garbagePercent;
     private int cachedPercent;
+    private int chunksPercent;
     private Duration noticedAt = Duration.ZERO;
     private Runnable whileCollecting = () -> {};
 
@@ -37,7 +38,8 @@ class HeapWatchdogTest {
 
                 @Override
                 public boolean exceeds(int percent) {
-                    return cachedPercent + garbagePercent + 10 * running.size() > percent;
+                    return cachedPercent + chunksPercent + garbagePercent + 10 * running.size()
+                            > percent;
                 }
 
                 @Override
@@ -84,14 +86,29 @@ class HeapWatchdogTest {
         watchdog.check(
                 List.of(
                         new HeapWatchdog.Work(
-                                () -> running, (owner, _) -> running.removeIf(owner::equals))));
+                                () -> running, (owner, _) -> running.removeIf(owner::equals))),
+                () -> {
+                    garbagePercent += chunksPercent;
+                    chunksPercent = 0;
+                });
     }
 
     @Test
     void garbageCancelsNothing() {
         garbagePercent = 80;
+        chunksPercent = 30;
         check("a", "a", "b");
         assertThat(running).containsExactly("a", "a", "b");
+        assertThat(chunksPercent).isEqualTo(30);
+    }
+
+    @Test
+    void chunksAreDroppedBeforeAnyWorkIsCancelled() {
+        cachedPercent = 50;
+        chunksPercent = 30;
+        check("a", "a", "b");
+        assertThat(running).containsExactly("a", "a", "b");
+        assertThat(chunksPercent).isZero();
     }
 
     @Test
