@@ -80,7 +80,7 @@
     <excludedGroups>system,long</excludedGroups>
     <module.jvm.options/>
     <harness>${maven.multiModuleProjectDirectory}/testing/harness</harness>
-    <dep.awssdk>2.59.7</dep.awssdk>
+    <dep.awssdk>2.61.10</dep.awssdk>
     <dep.elytron>2.9.4.Final</dep.elytron>
     <dep.errorprone>2.54.0</dep.errorprone>
     <dep.nullaway>0.14.4</dep.nullaway>
@@ -89,7 +89,7 @@
     <dep.assertj>3.27.7</dep.assertj>
     <dep.jackson>3.3.1</dep.jackson>
     <dep.jacoco>0.8.16</dep.jacoco>
-    <dep.cypher>2026.10.2</dep.cypher>
+    <dep.cypher>2026.11.0</dep.cypher>
     <dep.lucene>10.6.1</dep.lucene>
     <dep.mcp>2.2.1</dep.mcp>
     <!-- The native library of 1.29 sends telemetry from Linux and macOS; NativeLibrariesTest checks an upgrade. -->
@@ -214,7 +214,7 @@
       <dependency><groupId>org.antlr</groupId><artifactId>antlr4-runtime</artifactId><version>4.13.2</version></dependency>
       <dependency><groupId>org.apache.httpcomponents.core5</groupId><artifactId>httpcore5</artifactId><version>5.5.1</version></dependency>
       <dependency><groupId>com.nimbusds</groupId><artifactId>oauth2-oidc-sdk</artifactId><version>11.39.1</version></dependency>
-      <dependency><groupId>com.nimbusds</groupId><artifactId>nimbus-jose-jwt</artifactId><version>10.11.2</version></dependency>
+      <dependency><groupId>com.nimbusds</groupId><artifactId>nimbus-jose-jwt</artifactId><version>11.0</version></dependency>
       <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId><version>3.2</version></dependency>
       <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId><version>1.9</version></dependency>
       <dependency><groupId>org.neo4j.driver</groupId><artifactId>neo4j-java-driver</artifactId><version>6.5.0</version></dependency>

@@ -14,6 +14,7 @@ import dev.hedgerow.cypher.procedure.SearchProcedures;
 import java.util.ArrayList;
 import java.util.List;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.CommandNameExpressionContext;
+import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.IndexSpecificationClauseContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.SearchClauseContext;
 
 /**
@@ -36,28 +37,32 @@ final class SearchBuilder {
         Position at = SourcePositions.of(context);
         Variable variable = ExpressionBuilder.variable(context.variable());
         boolean isNode = isNode(variable, match);
-        if (context.VECTOR() != null && context.analyzerClause() != null) {
-            throw SourcePositions.unsupported(
-                    context.analyzerClause(), "Cannot use an analyzer with a vector index.");
+        IndexSpecificationClauseContext index =
+                context.sourceSpecification().indexSpecificationClause();
+        if (index == null) {
+            throw SourcePositions.unsupported(context.sourceSpecification());
         }
-        CommandNameExpressionContext name =
-                context.indexSpecificationClause().commandNameExpression();
-        Expression filter = clauses.where(context.whereClause());
+        if (index.VECTOR() != null && index.analyzerClause() != null) {
+            throw SourcePositions.unsupported(
+                    index.analyzerClause(), "Cannot use an analyzer with a vector index.");
+        }
+        CommandNameExpressionContext name = index.commandNameExpression();
+        Expression filter = clauses.where(index.whereClause());
         List<Expression> arguments =
                 List.of(
                         name.parameter() != null
                                 ? ExpressionBuilder.parameter(name.parameter())
                                 : new Literal(ExpressionBuilder.name(name.symbolicNameString())),
-                        expressions.expression(context.forClause().expression()),
+                        expressions.expression(index.forClause().expression()),
                         new Literal(isNode),
-                        context.skip() == null
+                        index.skip() == null
                                 ? new Literal(0L)
-                                : expressions.expression(context.skip().expression()),
-                        expressions.expression(context.limit().expression()),
+                                : expressions.expression(index.skip().expression()),
+                        expressions.expression(index.limit().expression()),
                         filter == null ? NULL : population(variable, isNode, filter, at),
-                        context.analyzerClause() == null
+                        index.analyzerClause() == null
                                 ? NULL
-                                : expressions.expression(context.analyzerClause().expression()));
+                                : expressions.expression(index.analyzerClause().expression()));
         var yields = new ArrayList<>(List.of(new Clause.Yield("entity", variable)));
         if (context.scoreClause() != null) {
             yields.add(
@@ -65,7 +70,7 @@ final class SearchBuilder {
                             "score", ExpressionBuilder.variable(context.scoreClause().variable())));
         }
         String procedure =
-                context.VECTOR() != null
+                index.VECTOR() != null
                         ? SearchProcedures.VECTOR_CLAUSE
                         : SearchProcedures.TEXT_CLAUSE;
         var call = new Clause.CallProcedure(procedure, arguments, yields, false, null, at);

@@ -44,6 +44,10 @@ final class GrammarCoverageTest {
                     Map.entry("showCurrentGraphTypeCommand", "SHOW CURRENT GRAPH TYPE"),
                     Map.entry("showSettings", "SHOW SETTINGS"),
                     Map.entry("mapComprehension", "RETURN {k: v IN {a: 1} | k: v}"),
+                    Map.entry("chronologicalOperator", "RETURN date() IS BEFORE date()"),
+                    Map.entry(
+                            "combinedSpecificationClause",
+                            "MATCH (n) SEARCH n IN (COMBINE (VECTOR INDEX v FOR [1] LIMIT 1, FULLTEXT INDEX t FOR 'a' LIMIT 1) USING WRRF LIMIT 1) RETURN n"),
                     Map.entry("obfuscatedLiteral", "RETURN ******"),
                     Map.entry("allReduceExpressionInvalidArguments", "RETURN allReduce(1, 2)"));
 
