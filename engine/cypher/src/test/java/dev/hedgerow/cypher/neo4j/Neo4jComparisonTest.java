@@ -90,10 +90,13 @@ final class Neo4jComparisonTest {
     /**
      * Sorts the rows of the first reading clauses, which changes no answer. But it keeps Neo4j from
      * two faulty optimizations: a missing eager operator, and the pruning of a quantified path with
-     * a predicate. It also {@linkplain #isolateSubqueries isolates subqueries}.
+     * a predicate. It also {@linkplain #isolateSubqueries isolates subqueries}, including the
+     * pattern comprehensions that only count.
      */
     private static String withBarrier(String original) {
-        String statement = isolateSubqueries(original);
+        String statement =
+                isolateSubqueries(
+                        original.replaceAll("size\\(\\[(\\(.*?) \\| 1]\\)", "COUNT { MATCH $1 }"));
         Matcher next =
                 Pattern.compile("[{}]| (WITH|RETURN|(DETACH )?DELETE|SET|REMOVE|CREATE|MERGE) ")
                         .matcher(statement);
@@ -156,7 +159,9 @@ final class Neo4jComparisonTest {
                         "CREATE (n0:A {id: 0, a: 0}), (n1:B {id: 1, a: 2}), (n2:A {id: 2, a: null}), (n3:B {id: 3, a: 1}), (n4:B {id: 4, a: null}), (n1)-[:R {id: 0, a: 2}]->(n4), (n1)-[:S {id: 1, a: 0}]->(n0), (n2)-[:R {id: 2, a: null}]->(n2), (n3)-[:R {id: 3, a: 1}]->(n2)",
                         "MATCH (v0) OPTIONAL MATCH (v0)<-[:!N]-(v1) WHERE NOT EXISTS { WITH DISTINCT v1, size(collect(v1.id)) + 2 AS v2 CALL () { MATCH (v4)-[v5:R]->(v4) WHERE v5.a <= v4.id RETURN count(*) AS v3 } MATCH ()-[:S]->{0,2}(v1) } RETURN v0.id, v1.id, sum(v1.a) AS last",
                         "CREATE (n0:A {id: 0}), (n1:A {id: 1}), (n2:B {id: 2}), (n1)-[:S {id: 0}]->(n0), (n1)-[:S {id: 1}]->(n2), (n1)-[:R {id: 2}]->(n2), (n0)-[:S {id: 3}]->(n2), (n1)-[:R {id: 4}]->(n1)",
-                        "MATCH (v0) OPTIONAL MATCH () WHERE COUNT { MATCH p1 = ALL SHORTEST (v2) ((g4)-[:!N]-(g5) WHERE g4.id >= g5.id)+ (v3) WITH v0, v2, v3, length(p1) AS v6 WITH DISTINCT v0, v3, CASE WHEN NOT (v0)-[:S]->() THEN v6 ELSE 1 END AS v7 MATCH (v0)-[:R]-(v8:B) } <> v0.id RETURN count(*) AS c")
+                        "MATCH (v0) OPTIONAL MATCH () WHERE COUNT { MATCH p1 = ALL SHORTEST (v2) ((g4)-[:!N]-(g5) WHERE g4.id >= g5.id)+ (v3) WITH v0, v2, v3, length(p1) AS v6 WITH DISTINCT v0, v3, CASE WHEN NOT (v0)-[:S]->() THEN v6 ELSE 1 END AS v7 MATCH (v0)-[:R]-(v8:B) } <> v0.id RETURN count(*) AS c",
+                        "CREATE (n0:A {id: 0, a: 0, s: 1, t: 2}), (n1:A {id: 1, a: 2, s: 1, t: 2}), (n2:A {id: 2, a: 2, s: 1, t: 2}), (n0)-[:R {id: 0, a: 0}]->(n1), (n2)-[:R {id: 1, a: 0}]->(n1), (n1)-[:S {id: 2, a: null}]->(n1), (n1)-[:R {id: 3, a: 0}]->(n0), (n1)-[:R {id: 4, a: 0}]->(n1)",
+                        "MATCH (v1), (v2) WHERE v1 <> v2 WITH * SKIP 0 MATCH p0 = allShortestPaths((v1)-[*..3]-(v2)) WHERE length(p0) > 1 WITH v1, v2, length(p0) AS v3 OPTIONAL MATCH (v4)-[v5:R]->(v2) WHERE (size([(v6:B)-[:R]-(v7) | 1]) * v5.id) <= v2.id RETURN v3, v1.id, v2.id, v4.id, v5.id, count(DISTINCT v3) AS last")
                 .forEach((graph, statement) -> {
                     var own = new OwnDatabase();
                     own.load(graph);
