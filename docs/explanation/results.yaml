@@ -4,27 +4,27 @@
 # A row has `ours` and `theirs` in one unit, or only their `ratio`. With a `summary`, it is also in the short table.
 
 tck:
-  date: "2027-01-05"
-  commit: "78737ec92"
+  date: "2027-01-10"
+  commit: "8b70ab883"
   command: ./hedgerow test OpenCypherTest
   result: Hedgerow passes 3,896 of the 3,897 scenarios of the openCypher TCK (1.0.0-M23).
 
 benchmarks:
   bolt:
-    date: "2027-01-09"
-    commit: "41ae303ee"
-    peer: Neo4j 2026.08
+    date: "2027-01-10"
+    commit: "8b70ab883"
+    peer: Neo4j 2026.11
     command: "./hedgerow bench bolt --neo4j=NEO4J_HOME --python=venv/bin/python  # with neo4j and numpy"
     jit: excluded
     notes: >-
-      Each ratio is a geometric mean, with the best and the worst workload in brackets, from one run of the distribution. Single workloads vary by a third between runs.
-      The small writes win through the two that index a vector. The other six are at 0.9 to 1.6.
+      Each ratio is a geometric mean, with the best and the worst workload in brackets, from one run. Single workloads vary by a third between runs.
+      The small writes win through the two that index a vector. The other six are at 1.1 to 1.5.
     rows:
-      - {work: "reads (0.16 to 0.62)", ratio: 0.374, summary: "Reads over Bolt"}
-      - {work: "text and vector search (0.16 to 0.72)", ratio: 0.442}
-      - {work: "small writes (0.25 to 1.62)", ratio: 0.819}
-      - {work: "batches (0.64 to 2.09)", ratio: 1.177, summary: "Batched writes over Bolt"}
-      - {work: "16 concurrent writers (0.91 to 1.52)", ratio: 1.111}
+      - {work: "reads (0.42 to 0.88)", ratio: 0.571, summary: "Reads over Bolt"}
+      - {work: "text and vector search (0.17 to 0.77)", ratio: 0.467}
+      - {work: "small writes (0.25 to 1.54)", ratio: 0.895}
+      - {work: "batches (0.54 to 2.26)", ratio: 1.100, summary: "Batched writes over Bolt"}
+      - {work: "16 concurrent writers (0.91 to 1.87)", ratio: 1.279}
 
   served:
     date: "2027-01-09"
@@ -49,63 +49,62 @@ benchmarks:
       - {work: "batches (1.04, 0.98, 1.07)", ratio: 1.05}
 
   ladybug:
-    date: "2027-01-05"
-    commit: "78737ec92"
-    peer: LadybugDB 0.22
+    date: "2027-01-10"
+    commit: "8b70ab883"
+    peer: LadybugDB 0.24
     command: "./hedgerow bench ladybug --python=venv/bin/python  # with ladybug"
     jit: included
     notes: >-
-      LadybugDB does not finish two everyday queries within 5 s, and those are not in the mean. The ratio of a query adds 1 ms to both sides.
+      LadybugDB does not finish one everyday query within 5 s, which is not in the mean. The ratio of a query adds 1 ms to both sides.
       The best run of a query is one in which the compiler has little left to do.
-      Between runs, a single query varies by up to a factor of two, and the everyday mean between 0.22 and 0.31, depending on the machine.
-      The queries are from the middle one of three runs, and the load has their medians.
+      This is one run of the benchmark. Between runs, a single query varies by up to a factor of two.
     rows:
-      - {work: "everyday queries, geometric mean", ratio: 0.299, summary: "Everyday graph queries, best of up to 15 runs"}
-      - {work: "`key`, one node (0.5 ms against 0.6 ms)", ratio: 0.93}
-      - {work: "`range_wide`, a filtered scan (9.0 ms against 2.5 ms)", ratio: 2.85}
-      - {work: "LSQB, geometric mean", ratio: 0.131}
-      - {work: "LSQB q9 (24 ms against 10 ms)", ratio: 2.35}
-      - {work: "the load of the social graph, with the first query (12.2 s against 3.9 s)", ratio: 3.13, summary: "A load of 2.4 million relationships"}
+      - {work: "everyday queries, geometric mean", ratio: 0.377, summary: "Everyday graph queries, best of up to 15 runs"}
+      - {work: "`key`, one node (1.2 ms against 1.4 ms)", ratio: 0.93}
+      - {work: "`merge_edges`, the worst (251 ms against 61 ms)", ratio: 4.09}
+      - {work: "LSQB, geometric mean", ratio: 0.092}
+      - {work: "LSQB q9 (59 ms against 21 ms)", ratio: 2.69}
+      - {work: "the load of the social graph, with the first query (30.8 s against 7.9 s)", ratio: 3.9, summary: "A load of 2.4 million relationships"}
 
   cypher:
-    date: "2027-01-01"
-    commit: "6f28175e2"
+    date: "2027-01-10"
+    commit: "8b70ab883"
     peer: DuckDB 2.0
     command: "./hedgerow bench cypher"
     jit: excluded
     notes: >-
       Each figure is the median of five rounds, after a warm-up in which the compiler does its work.
     rows:
-      - {work: "lookup by key", ours: 0.003 ms, theirs: 0.483 ms}
-      - {work: "neighbours", ours: 0.005 ms, theirs: 0.899 ms}
-      - {work: "two hops, distinct", ours: 0.007 ms, theirs: 1.5 ms}
-      - {work: "three hops, distinct", ours: 0.027 ms, theirs: 2.85 ms}
-      - {work: "groups of all nodes", ours: 3.98 ms, theirs: 7.32 ms}
-      - {work: "groups of a tenth of the relationships", ours: 16.4 ms, theirs: 18.2 ms}
-      - {work: "all paths of two hops, counted", ours: 7.14 ms, theirs: 200 ms}
+      - {work: "lookup by key", ours: 0.003 ms, theirs: 0.975 ms}
+      - {work: "neighbours", ours: 0.009 ms, theirs: 2.28 ms}
+      - {work: "two hops, distinct", ours: 0.013 ms, theirs: 3.15 ms}
+      - {work: "three hops, distinct", ours: 0.038 ms, theirs: 4.40 ms}
+      - {work: "groups of all nodes", ours: 7.27 ms, theirs: 8.54 ms}
+      - {work: "groups of a tenth of the relationships", ours: 29.3 ms, theirs: 29.3 ms}
+      - {work: "all paths of two hops, counted", ours: 15.8 ms, theirs: 370 ms}
 
   library:
-    date: "2027-01-05"
-    commit: "78737ec92"
-    peer: LadybugDB 0.22
+    date: "2027-01-10"
+    commit: "8b70ab883"
+    peer: LadybugDB 0.24
     command: "./hedgerow bench library --python=venv/bin/python  # with the wheels, ladybug, pandas and pyarrow"
     jit: included
     notes: >-
-      Each figure is the mean of two runs, which take the median of three new processes. Single inserts vary by a factor of two.
+      Each figure is the median of three new processes. Single inserts vary by a factor of two.
     rows:
-      - {work: "new directory to first answer, elapsed time (typed)", ours: 1.02 s, theirs: 0.08 s}
-      - {work: "new directory to first answer, elapsed time (open)", ours: 1.14 s, theirs: 0.08 s}
-      - {work: "memory at that point (typed)", ours: 226 MB, theirs: 87 MB}
-      - {work: "memory at that point (open)", ours: 234 MB, theirs: 87 MB}
-      - {work: "a frame of 200,000 rows in (typed)", ours: 1.63 s, theirs: 0.30 s}
-      - {work: "a frame of 200,000 rows in (open)", ours: 3.73 s, theirs: 0.30 s, summary: "Python: loading a pandas frame without a schema"}
-      - {work: "the same frame out (typed)", ours: 0.46 s, theirs: 0.13 s}
-      - {work: "the same frame out (open)", ours: 0.47 s, theirs: 0.13 s}
-      - {work: "1,000 point queries (typed)", ours: 1.79 s, theirs: 0.06 s, summary: "Python: the first 1,000 point queries"}
-      - {work: "1,000 point queries (open)", ours: 2.05 s, theirs: 0.06 s}
-      - {work: "1,000 single inserts (typed)", ours: 5.06 s, theirs: 0.22 s}
-      - {work: "1,000 single inserts (open)", ours: 5.15 s, theirs: 0.22 s}
-      - {work: "import of 1.5 million relationships from CSV (typed)", ours: 9.07 s, theirs: 2.10 s}
+      - {work: "new directory to first answer, elapsed time (typed)", ours: 1.91 s, theirs: 0.12 s}
+      - {work: "new directory to first answer, elapsed time (open)", ours: 2.14 s, theirs: 0.12 s}
+      - {work: "memory at that point (typed)", ours: 235 MB, theirs: 90 MB}
+      - {work: "memory at that point (open)", ours: 242 MB, theirs: 90 MB}
+      - {work: "a frame of 200,000 rows in (typed)", ours: 5.11 s, theirs: 0.52 s}
+      - {work: "a frame of 200,000 rows in (open)", ours: 8.96 s, theirs: 0.52 s, summary: "Python: loading a pandas frame without a schema"}
+      - {work: "the same frame out (typed)", ours: 1.01 s, theirs: 0.20 s}
+      - {work: "the same frame out (open)", ours: 1.07 s, theirs: 0.20 s}
+      - {work: "1,000 point queries (typed)", ours: 3.85 s, theirs: 0.20 s, summary: "Python: the first 1,000 point queries"}
+      - {work: "1,000 point queries (open)", ours: 3.88 s, theirs: 0.20 s}
+      - {work: "1,000 single inserts (typed)", ours: 8.02 s, theirs: 0.53 s}
+      - {work: "1,000 single inserts (open)", ours: 8.09 s, theirs: 0.53 s}
+      - {work: "import of 1.5 million relationships from CSV (typed)", ours: 24.79 s, theirs: 5.01 s}
 
   peers:
     date: "2027-01-04"
