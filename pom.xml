@@ -80,7 +80,7 @@
     <excludedGroups>system,long</excludedGroups>
     <module.jvm.options/>
     <harness>${maven.multiModuleProjectDirectory}/testing/harness</harness>
-    <dep.awssdk>2.61.10</dep.awssdk>
+    <dep.awssdk>2.59.7</dep.awssdk>
     <dep.elytron>2.9.4.Final</dep.elytron>
     <dep.errorprone>2.54.0</dep.errorprone>
     <dep.nullaway>0.14.4</dep.nullaway>
